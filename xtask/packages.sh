@@ -123,6 +123,7 @@ want_prometheus() {
 
 want_http() {
     want_python
+    want_npm
     want_postgres
     has pebble-challtestsrv || want pebble "a certificate authority for tests of ACME"
 }

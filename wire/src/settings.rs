@@ -118,9 +118,7 @@ impl Setting {
     pub fn read(id: u16, value: &[u8]) -> Result<Self, Cause> {
         let role = |default| match value {
             [] => Ok(default),
-            &[number] => {
-                Role::from_number(number).filter(|role| *role > Role::Reader).ok_or(Cause::Setting)
-            }
+            &[number] => Role::from_number(number).filter(|role| *role > Role::Reader).ok_or(Cause::Setting),
             _ => Err(Cause::Setting),
         };
         Ok(match id {
@@ -132,7 +130,10 @@ impl Setting {
             6 => Self::MentionAll(role(Rules::DEFAULT.mention_all)?),
             7 => Self::Rename(role(Rules::DEFAULT.rename)?),
             8 => Self::SlowMode(
-                u32::try_from(number(value)?).ok().filter(|s| *s <= SLOW_MODE_S_MAX).ok_or(Cause::SlowMode)?,
+                u32::try_from(number(value)?)
+                    .ok()
+                    .filter(|s| *s <= SLOW_MODE_S_MAX)
+                    .ok_or(Cause::SlowMode)?,
             ),
             Self::HIDE_HISTORY if matches!(value, [] | [0 | 1]) => Self::HideHistory(value == [1]),
             10 if matches!(value, [] | [0 | 1]) => Self::Listed(value == [1]),

@@ -359,6 +359,8 @@ export interface Timeline {
   readonly hasOlder: boolean;
   /** Whether the newest events are still being loaded. */
   readonly loading: boolean;
+  /** Why the server has refused them, for instance `not_found` if the user is not a member. It ends when that changes. */
+  readonly error?: ThrongError | undefined;
   /** Other people who are typing now. */
   readonly typing: readonly UserId[];
   /**

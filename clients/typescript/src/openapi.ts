@@ -108,11 +108,47 @@ export interface People {
   users: Profile[];
 }
 export interface Problem {
-  code: string;
+  code:
+    | "normal"
+    | "going_away"
+    | "protocol"
+    | "bad_utf8"
+    | "frame_too_large"
+    | "version"
+    | "handshake_timeout"
+    | "heartbeat_timeout"
+    | "overloaded"
+    | "internal"
+    | "slow_consumer"
+    | "replaced"
+    | "auth_required"
+    | "token_invalid"
+    | "token_expired"
+    | "already_authenticated"
+    | "ticket_required"
+    | "unavailable"
+    | "busy"
+    | "rate_limited"
+    | "out_of_order"
+    | "body_too_large"
+    | "unsupported"
+    | "not_found"
+    | "conflict"
+    | "unknown_outcome"
+    | "too_many_inflight"
+    | "limit"
+    | "stale_epoch"
+    | "forbidden"
+    | "no_target"
+    | "unchanged"
+    | "stale_keys"
+    | "unknown"
+    | "otp_required"
+    | "otp_setup_required";
   detail: string;
   limit?: string | null;
   retry_after_ms?: number | null;
-  rule: string;
+  rule: "give up" | "reauthenticate" | "resume" | "retry";
   status: number;
   title: string;
 }

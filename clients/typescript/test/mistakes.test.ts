@@ -113,8 +113,8 @@ test("a wrong argument is refused by its name, and never reaches a session", asy
       (after) => chat.history({ after }),
       (after) => follow(client, id, { after }).next(),
     ],
-    ["since", [...numbers, -1, null, new Date()], (since) => chat.history({ since })],
-    ["until", [...numbers, -1, null], (v) => chat.mute(bob, v), (v) => chat.ban(bob, v)],
+    ["since", [...numbers, -1, null, new Date(), 1_790_000_000], (since) => chat.history({ since })],
+    ["until", [...numbers, -1, null, 60_000, 1_790_000_000], (v) => chat.mute(bob, v), (v) => chat.ban(bob, v)],
     [
       "user",
       ids,
@@ -149,6 +149,8 @@ test("a wrong argument is refused by its name, and never reaches a session", asy
       (v) => new Accounts(v),
     ],
     ["changes", [...objects, undefined], (v) => chat.configure(v)],
+    ["a field of changes", [{ title: "Chess" }], (v) => chat.configure(v)],
+    ["a field of options", [{ name: "Chess" }, { files: [] }], (v) => chat.send("hi", v), (v) => client.create([], v)],
     ["name", texts, (name) => chat.configure({ name })],
     ["post", texts, (post) => chat.configure({ post })],
     ["slowMode", [...numbers, -1], (slowMode) => chat.configure({ slowMode })],
@@ -156,7 +158,7 @@ test("a wrong argument is refused by its name, and never reaches a session", asy
     ["flags", [...objects, undefined], (v) => chat.setFlags(v)],
     ["flag", [{ archived: true }], (v) => chat.setFlags(v)],
     ["notify", ids, (notify) => chat.setFlags({ notify })],
-    ["mutedUntil", [...numbers, -1], (mutedUntil) => chat.setFlags({ mutedUntil })],
+    ["mutedUntil", [...numbers, -1, 1_790_000_000], (mutedUntil) => chat.setFlags({ mutedUntil })],
     ["isArchived", ids, (isArchived) => chat.setFlags({ isArchived })],
     ["listener", [...objects, undefined], (v) => chat.events.subscribe(v), (v) => client.channels.subscribe(v)],
   ];

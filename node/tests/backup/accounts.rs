@@ -118,7 +118,7 @@ fn accounts_move_from_sqlite_and_are_restored_to_either_database_on_postgresql()
     let start = |url: &str, data: &Path| Node::spawn(serve_on(url, data), data, &dir.join("scratch"));
     let node = Node::start(&data, &["--shards=2"]);
     let ann = Person::sign_up(&node, "ann");
-    let settings = ann.call(&node, "PATCH", "/v1/me/settings", Some(json!({"app.name": "Zoë \"'"})));
+    let settings = ann.call(&node, "PATCH", "/v1/me/settings", Some(json!({"app": {"name": "Zoë \"'"}})));
     node.kill();
     let said = throng(&["move-accounts", path(&data.join("accounts.sqlite")), "--to", &moved]);
     assert_done(&said, &["1 accounts moved"]);

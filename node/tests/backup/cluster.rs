@@ -83,7 +83,7 @@ fn assert_complete(nodes: &[Node], acknowledged: &Acknowledged) {
         let person = Person::log_in(node, name);
         let mut list = vec![person.call(node, "GET", "/v1/channels", None)];
         while let Some(page) = list.last().filter(|page| page["more"] == true) {
-            let next = format!("/v1/channels?after={}", page["cursor"].as_str().expect("a cursor"));
+            let next = format!("/v1/channels?cursor={}", page["cursor"].as_str().expect("a cursor"));
             list.push(person.call(node, "GET", &next, None));
         }
         for row in list.iter().flat_map(|page| page["channels"].as_array().expect("a list")) {

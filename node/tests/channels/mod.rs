@@ -5,6 +5,7 @@ mod kinds;
 mod limits;
 mod links;
 mod lists;
+mod mistakes;
 mod threads;
 
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -163,13 +164,13 @@ fn a_thousand_sends_over_one_connection_get_consecutive_numbers() {
     assert_eq!(of_bob.expect("bob has read it")["seq"], json!(last));
 
     // SPEC W-FLAG-1
-    let muted = json!({"notify": "mentions", "muted_until": 5, "archived": true});
+    let muted = json!({"notify": "mentions", "muted_until": 1_700_000_000_000_u64, "archived": true});
     for change in [muted, json!({"archived": false, "marked_unread": true})] {
         assert_eq!(bob.ask("PATCH", &format!("{channel}/flags"), Some(&change)).0, 204);
     }
     let row = &bob.get("/v1/channels")["channels"][0];
     let flags = ["notify", "muted_until", "archived", "marked_unread"].map(|name| row[name].clone());
-    assert_eq!(flags, [json!("mentions"), json!(5), json!(false), json!(true)]);
+    assert_eq!(flags, [json!("mentions"), json!(1_700_000_000_000_u64), json!(false), json!(true)]);
 }
 
 /// SPEC W-PRES-8
@@ -389,7 +390,7 @@ fn a_first_screen_with_long_names_and_texts_has_fewer_channels() {
     });
     let inbox = alice.get("/v1/inbox");
     assert!(inbox.to_string().len() <= 64 * 1024, "{} bytes", inbox.to_string().len());
-    assert_eq!((inbox["channels"].as_array().map(Vec::len), &inbox["more"]), (Some(30), &json!(true)));
+    assert_eq!((inbox["channels"].as_array().map(Vec::len), inbox["next"].is_string()), (Some(30), true));
 }
 
 #[test]
@@ -420,7 +421,7 @@ fn the_first_screen_has_the_newest_channels_in_one_response_of_bounded_size() {
     });
     assert!(inbox.to_string().len() <= 64 * 1024, "{} bytes", inbox.to_string().len());
     let channels = inbox["channels"].as_array().expect("channels");
-    assert_eq!((channels.len(), &inbox["more"]), (30, &json!(true)));
+    assert_eq!((channels.len(), inbox["next"].is_string()), (30, true));
     let first = &channels[0];
     assert_eq!((&first["peer"], &first["sender"]), (&json!(others[0].id), &json!(alice.id)));
     assert_eq!(seqs(first).last(), first["head"].as_u64().as_ref());
@@ -431,9 +432,9 @@ fn the_first_screen_has_the_newest_channels_in_one_response_of_bounded_size() {
     let events = |channel: &Value| channel["events"].as_array().map_or(0, Vec::len);
     assert!(wide["channels"].as_array().expect("channels").iter().map(events).eq([1, 1, 1, 1, 1, 1, 1, 0]));
 
-    let next = alice.get(&format!("/v1/inbox?before={}", inbox["cursor"].as_str().expect("a cursor")));
+    let next = alice.get(&format!("/v1/inbox?cursor={}", inbox["next"].as_str().expect("a cursor")));
     let rest = next["channels"].as_array().expect("channels");
-    assert_eq!((rest.len(), &next["more"]), (5, &json!(false)));
+    assert_eq!((rest.len(), &next["next"]), (5, &Value::Null));
     let mut ids: Vec<_> = channels.iter().chain(rest).map(|channel| channel["id"].to_string()).collect();
     ids.sort();
     ids.dedup();

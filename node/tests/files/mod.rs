@@ -3,6 +3,7 @@
 mod backup;
 mod groups;
 mod photos;
+mod plain;
 mod resumable;
 mod sdk;
 mod series;
@@ -171,7 +172,10 @@ fn a_file_is_downloaded_with_ranges_and_is_removed_with_its_message() {
     let url = chat.link(&message)["url"].take();
     let whole = get(&chat.node, &url, &[]);
     assert!(whole.body == bytes && whole.header("cache-control") == "no-store");
-    assert_eq!(whole.header("content-disposition"), "attachment; filename*=UTF-8''%C3%A4.bin");
+    assert_eq!(
+        whole.header("content-disposition"),
+        "attachment; filename=\"_.bin\"; filename*=UTF-8''%C3%A4.bin"
+    );
     let part =
         get(&chat.node, &url, &["Range: bytes=5-299999", &format!("If-Range: {}", whole.header("etag"))]);
     assert_eq!((part.status, part.header("content-range")), (206, "bytes 5-299999/700000"));

@@ -45,14 +45,14 @@ fn send(node: &Node, request: &str, token: &str, rest: &str) -> Reply {
 
 fn count_chats(person: &mut Person) -> usize {
     let mut count = 0;
-    let mut after = String::new();
+    let mut cursor = String::new();
     loop {
-        let page = person.get(&format!("/v1/channels?limit=200{after}"));
+        let page = person.get(&format!("/v1/channels?limit=200{cursor}"));
         count += page["channels"].as_array().expect("a list").len();
         if page["more"] != true {
             return count;
         }
-        after = format!("&after={}", page["cursor"].as_str().expect("a cursor"));
+        cursor = format!("&cursor={}", page["cursor"].as_str().expect("a cursor"));
     }
 }
 

@@ -31,7 +31,7 @@ fn a_webhook_posts_as_a_bot_until_it_is_ended_in_any_way() {
         )
     });
     for (body, status) in
-        [(HELLO, 200), ("payload=%7B%22text%22:%22a+b%22%7D", 200), ("{}", 400), (&"[".repeat(9_000), 400)]
+        [(HELLO, 200), ("payload=%7B%22text%22:%22a+b%22%7D", 200), ("{}", 422), (&"[".repeat(9_000), 400)]
     {
         assert_eq!(post(&node, &deleted, body), status, "{body}");
     }
@@ -57,4 +57,34 @@ fn a_webhook_posts_as_a_bot_until_it_is_ended_in_any_way() {
     assert_eq!(post(&node, &last, HELLO), 200);
     assert_eq!(node.operate(&["user", "disable", "alice"]).code, Some(0));
     assert_eq!(post(&node, &last, HELLO), 404);
+}
+
+#[test]
+fn what_scripts_post_arrives_and_mentions_those_whom_the_group_allows() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (node, mut alice) = start(dir.path(), "");
+    let group = alice.group_with(json!({"mention_all": "member"}));
+    let [mut bob, _stranger] = ["bob", "carol"].map(|name| Person::log_in(&node, name));
+    bob.set_membership("PUT", &group);
+    let number = bob.get(&group)["member"].take();
+    let new = json!({"name": "Alerts", "password": crate::integrations::PASSWORD});
+    let hook = alice.must("POST", &format!("{group}/hooks"), new);
+    let mut posted = |body: &str| {
+        assert_eq!(post(&node, &hook, body), 200, "{body}");
+        bob.get(&format!("{group}/events?limit=1"))["events"][0].take()
+    };
+    let form =
+        "--X\r\nContent-Disposition: form-data; name=\"payload\"\r\n\r\n{\"text\": \"a form\"}\r\n--X--\r\n";
+    for (body, text) in [
+        ("{\"text\": \"two\n\tlines\"}", "two\n\tlines"),
+        ("payload=%7B%22text%22:%22a%0Ab%22%7D", "a\nb"),
+        (form, "a form"),
+        (r#"{"text": "half \ud83d"}"#, "half \u{fffd}"),
+    ] {
+        assert_eq!(posted(body)["text"], text);
+    }
+    let alert = r#"{"text": "<!channel> it is down, @bob @carol @nobody"}"#;
+    assert_eq!(posted(alert)["mentions"], json!([0, number]));
+    alice.must("PATCH", &group, json!({"mention_all": "admin"}));
+    assert_eq!(posted(alert)["mentions"], json!([number]), "the alert still arrives");
 }

@@ -69,6 +69,40 @@ fn every_event_arrives_in_order_while_requests_fail_and_a_leader_is_killed() {
 }
 
 #[test]
+fn requests_have_the_headers_of_the_owner_but_none_that_are_reserved() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let receiver = Receiver::start(|_| false);
+    let (node, mut alice) = start(dir.path(), &allowing(&[&receiver.url]));
+    let group = alice.group_with(json!({"name": "Orders"}));
+    alice.add_bot(&group);
+    let mut bot = alice.key(&node, &["read"]);
+    let mut set = |headers: Value| {
+        let mut new = webhook(&receiver.url, Some(&group));
+        new["headers"] = headers;
+        bot.status("PUT", "/v1/webhooks/own", new)
+    };
+    for wrong in [
+        json!({"Host": "a.example"}),
+        json!({"Content-Length": "0"}),
+        json!({"Webhook-Signature": "v1,"}),
+        json!({"X-A": "1\nHost: a.example"}),
+        json!({"X-A": "x".repeat(4_096)}),
+        json!({"A": "", "B": "", "C": "", "D": "", "E": ""}),
+    ] {
+        assert_eq!(set(wrong.clone()), 422, "{wrong}");
+    }
+    for token in ["first", "second"] {
+        assert_eq!(set(json!({"Authorization": format!("Bearer {token}")})), 204);
+        alice.write(&group, token);
+        receiver.texts_until(token);
+        alice.write(&group, &format!("after the {token}")); // the request before may have begun earlier
+        receiver.texts_until(&format!("after the {token}"));
+        assert!(receiver.head.lock().expect("no panic").contains(&format!("authorization: Bearer {token}")));
+    }
+    assert!(!bot.get("/v1/webhooks").to_string().contains("second"));
+}
+
+#[test]
 fn a_bot_gets_only_what_it_may_read() {
     check_bot("");
 }

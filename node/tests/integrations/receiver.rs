@@ -11,6 +11,8 @@ use crate::rig::wait;
 pub(super) struct Receiver {
     pub(super) url: String,
     accepted: Arc<Mutex<Vec<Value>>>,
+    /// The lines in the head of the last request.
+    pub(super) head: Arc<Mutex<Vec<String>>>,
 }
 
 impl Receiver {
@@ -18,11 +20,13 @@ impl Receiver {
     pub(super) fn start(fails: impl Fn(usize) -> bool + Send + 'static) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").expect("a port");
         let url = format!("http://{}/events", listener.local_addr().expect("bound"));
-        let receiver = Self { url, accepted: Arc::default() };
+        let receiver = Self { url, accepted: Arc::default(), head: Arc::default() };
+        let head = Arc::clone(&receiver.head);
         let accepted = Arc::clone(&receiver.accepted);
         std::thread::spawn(move || {
             for (number, mut stream) in listener.incoming().flatten().enumerate() {
-                let events = events_of(&stream).filter(|_| !fails(number));
+                let events =
+                    events_of(&stream, &mut head.lock().expect("no panic")).filter(|_| !fails(number));
                 let status = if events.is_some() { 200 } else { 500 };
                 accepted.lock().expect("no panic").extend(events.into_iter().flatten());
                 let _ =
@@ -51,10 +55,9 @@ impl Receiver {
     }
 }
 
-fn events_of(stream: &TcpStream) -> Option<Vec<Value>> {
+fn events_of(stream: &TcpStream, head: &mut Vec<String>) -> Option<Vec<Value>> {
     let mut reader = BufReader::new(stream);
-    let head =
-        Vec::from_iter((&mut reader).lines().map_while(Result::ok).take_while(|line| !line.is_empty()));
+    *head = Vec::from_iter((&mut reader).lines().map_while(Result::ok).take_while(|line| !line.is_empty()));
     let length = head.iter().find_map(|line| line.strip_prefix("content-length: ")?.parse().ok())?;
     serde_json::from_reader::<_, Value>(reader.take(length)).ok()?["events"].as_array().cloned()
 }

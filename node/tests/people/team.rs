@@ -71,7 +71,7 @@ fn only_admitted_people_are_colleagues_and_only_while_strangers_cannot_sign_up()
     let chats = [group(&mut stranger, &[&ben.id]), group_from_a_session(&node, &stranger, &ben)];
     assert_eq!(chats.map(|chat| is_request(&mut ben, &chat)), [true; 2]);
     assert_eq!(names(&mut ann, ""), ["alice", "ann", "ben", "cat"]);
-    assert_eq!(names(&mut ann, "?after=ben"), ["cat"]);
+    assert_eq!(names(&mut ann, "?cursor=ben"), ["cat"]);
     assert_eq!(names(&mut stranger, ""), [""; 0]);
 
     user(&node, &["sign-up", "open"]);

@@ -13,6 +13,18 @@ pub const BODY_BYTES_MAX: usize = 16 * 1024;
 /// Longest body of a request that sends a message, in bytes: a text of 64 KiB, which JSON may escape.
 pub const MESSAGE_BYTES_MAX: usize = 256 * 1024;
 
+/// Earliest time that a request may name, in Unix milliseconds: March 1973. As seconds, it is the year 5138.
+pub const TIME_MS_MIN: u64 = 100_000_000_000;
+
+/// The end of the times that a request may name. As microseconds, it is September 2001.
+pub const TIME_MS_MAX: u64 = 1_000_000_000_000_000;
+
+/// The time that stands for "never": the largest integer that is exact in JavaScript.
+pub const NEVER_MS: u64 = (1 << 53) - 1;
+
+/// Bytes of forms, and of bodies without a length, that all uploads together hold in memory. A blob needs its size first.
+pub const BUFFERED_UPLOAD_BYTES_MAX: usize = 256 << 20;
+
 /// Largest file that is uploaded in one request, in bytes. A request that is cut has to be repeated as a whole.
 pub const SMALL_FILE_BYTES_MAX: u64 = 32 << 20;
 
@@ -49,8 +61,9 @@ pub const UPLOAD_LIFE: Duration = Duration::from_secs(12 * 3600);
 /// How long the URL of a download works.
 pub const DOWNLOAD_URL_LIFE: Duration = Duration::from_secs(300);
 
-/// Longest life of an invitation link, in days.
-pub const INVITATION_DAYS_MAX: u16 = 365;
+/// How long a link to a group or to the server lasts by default, and at most.
+pub const INVITATION_LIFE: Duration = Duration::from_hours(7 * 24);
+pub const INVITATION_LIFE_MAX: Duration = Duration::from_hours(366 * 24);
 
 /// Pages that a consumer reads from the feed of one shard in a round. They have up to 260,000 rows.
 pub const FEED_PAGES_MAX: usize = 256;
@@ -82,11 +95,18 @@ pub const LISTING_FULL_STEPS_MAX: usize = 4;
 /// Incoming webhooks that a backend creates in the name of one user.
 pub const INCOMING_PER_SERVED_USER: u32 = 10_000;
 
+/// Names in the text of an incoming webhook that are looked up, to mention their people.
+pub const WEBHOOK_MENTIONS_MAX: usize = 10;
+
 /// Length of the name of an outgoing webhook.
 pub const WEBHOOK_NAME_BYTES_MAX: usize = 64;
 
 /// Length of its URL.
 pub const WEBHOOK_URL_BYTES_MAX: usize = 2_048;
+
+/// Number of headers that its owner adds to its requests, and their bytes in all.
+pub const WEBHOOK_HEADERS_MAX: usize = 4;
+pub const WEBHOOK_HEADER_BYTES_MAX: usize = 4_096;
 
 /// Length of its secret, as in Standard Webhooks.
 pub const WEBHOOK_SECRET_BYTES: RangeInclusive<usize> = 24..=64;
@@ -431,12 +451,6 @@ pub const RECOVERY_CODE_BYTES: usize = 14;
 
 /// People who can use one invitation to the server.
 pub const INVITED_PEOPLE_MAX: u32 = 10_000;
-
-/// How long such an invitation lasts by default.
-pub const SERVER_INVITATION_LIFE: Duration = Duration::from_hours(7 * 24);
-
-/// How long it lasts at most.
-pub const SERVER_INVITATION_LIFE_MAX: Duration = Duration::from_hours(366 * 24);
 
 /// How long a link lasts that resets a password or makes the first admin. People pass it on by hand.
 pub const RESET_LINK_LIFE: Duration = Duration::from_hours(24);

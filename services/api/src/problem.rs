@@ -22,14 +22,13 @@ pub(crate) struct Problem {
     /// The HTTP status.
     #[schema(example = 429)]
     status: u16,
-    /// Label of the code, as in the table of the wire protocol (SPEC §14). Logins also have `otp_required` and
-    /// `otp_setup_required`.
+    /// Label of the code, as in the table of the wire protocol (SPEC §14). Logins have two more.
     #[schema(example = "rate_limited")]
     code: &'static str,
-    /// What to do: `retry`, `resume`, `reauthenticate` or `give up`.
+    /// What to do.
     #[schema(example = "retry")]
     rule: &'static str,
-    /// One sentence for people.
+    /// What was wrong and what to change, for people.
     detail: String,
     /// Wait this long before a retry, milliseconds.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -261,8 +261,9 @@ fn working_hours_reach_the_shard_and_stay_when_a_quiet_time_changes() {
     let hours = WorkingHours::new(0x1f, 540, 1_020, -300).expect("valid");
     assert_eq!(change(json!({"working_hours": week})).json()["working_hours"], week);
     assert_eq!(last(), Some(Op::Quiet(Quiet { until: ServerTs(0), hours })));
-    change(json!({"quiet_until": 7}));
-    assert_eq!(last(), Some(Op::Quiet(Quiet { until: ServerTs(7), hours })));
+    let until = ServerTs(1_700_000_000_000);
+    change(json!({"quiet_until": until.0}));
+    assert_eq!(last(), Some(Op::Quiet(Quiet { until, hours })));
     for (name, value) in
         [("days", json!([0])), ("days", json!([8])), ("until", json!(1440)), ("utc_offset", json!(3600))]
     {
@@ -272,7 +273,7 @@ fn working_hours_reach_the_shard_and_stay_when_a_quiet_time_changes() {
     }
     let off = json!({"days": [], "from": 0, "until": 0, "utc_offset": 0});
     assert!(change(json!({"working_hours": off})).json()["working_hours"].is_null());
-    assert_eq!(last(), Some(Op::Quiet(Quiet { until: ServerTs(7), hours: WorkingHours::default() })));
+    assert_eq!(last(), Some(Op::Quiet(Quiet { until, hours: WorkingHours::default() })));
 }
 
 #[test]
@@ -426,7 +427,7 @@ fn a_refused_change_of_settings_shows_no_read_marks_and_stops_no_notifications()
             "PATCH",
             "/v1/me/settings",
             &token,
-            Some(&json!({"read_receipts": is_shown, "quiet_until": u8::from(is_shown), "app": app})),
+            Some(&json!({"read_receipts": is_shown, "quiet_until": u64::from(is_shown) * 1_700_000_000_000, "app": app})),
         )
         .status
     };
@@ -512,6 +513,7 @@ const ENDPOINTS: &[&str] = &[
     "delete /v1/me/photo",
     "delete /v1/requests/{channel}",
     "delete /v1/threads/{channel}/{seq}",
+    "delete /v1/uploads/{upload}",
     "delete /v1/webhooks/{name}",
     "get /.well-known/jwks.json",
     "get /v1/admin/default-groups",
@@ -524,6 +526,7 @@ const ENDPOINTS: &[&str] = &[
     "get /v1/admin/reports/{report}/files/{seq}",
     "get /v1/admin/retention",
     "get /v1/admin/storage",
+    "get /v1/blobs/{grant}",
     "get /v1/bots",
     "get /v1/channels",
     "get /v1/channels/{channel}",
@@ -540,6 +543,7 @@ const ENDPOINTS: &[&str] = &[
     "get /v1/directory",
     "get /v1/discover",
     "get /v1/events/{id}",
+    "get /v1/exports/{code}",
     "get /v1/ice",
     "get /v1/inbox",
     "get /v1/inbox/frames",
@@ -553,6 +557,7 @@ const ENDPOINTS: &[&str] = &[
     "get /v1/me/settings",
     "get /v1/mentions",
     "get /v1/openapi.json",
+    "get /v1/photos/{owner}/{photo}",
     "get /v1/presence/{user}",
     "get /v1/push",
     "get /v1/requests",
@@ -563,6 +568,8 @@ const ENDPOINTS: &[&str] = &[
     "get /v1/updates",
     "get /v1/users",
     "get /v1/webhooks",
+    "head /v1/uploads/{upload}",
+    "options /v1/channels/{channel}/uploads",
     "patch /v1/admin/people/{person}",
     "patch /v1/channels/{channel}",
     "patch /v1/channels/{channel}/flags",
@@ -570,6 +577,8 @@ const ENDPOINTS: &[&str] = &[
     "patch /v1/channels/{channel}/messages/{seq}",
     "patch /v1/me",
     "patch /v1/me/settings",
+    "patch /v1/uploads/{upload}",
+    "post /hooks/{key}",
     "post /v1/accounts",
     "post /v1/admin/invitations",
     "post /v1/admin/people/{person}/erase",
@@ -587,6 +596,7 @@ const ENDPOINTS: &[&str] = &[
     "post /v1/channels/{channel}/invitations",
     "post /v1/channels/{channel}/messages",
     "post /v1/channels/{channel}/presence",
+    "post /v1/channels/{channel}/uploads",
     "post /v1/inbox/rows",
     "post /v1/invitations/{code}",
     "post /v1/links/inspect",
@@ -606,6 +616,7 @@ const ENDPOINTS: &[&str] = &[
     "post /v1/service/tokens",
     "post /v1/service/users/{user}/erasure",
     "post /v1/token",
+    "post /v1/uploads/{upload}/file",
     "put /v1/admin/default-groups/{channel}",
     "put /v1/admin/grants",
     "put /v1/admin/retention",

@@ -32,6 +32,7 @@ CREATE TABLE outgoing_webhooks (
     shard      BIGINT NOT NULL,            -- of the channel, or -1
     url        TEXT   NOT NULL,
     secret     TEXT   NOT NULL,
+    headers    TEXT   NOT NULL,            -- a line `name: value` for each
     since_ms   BIGINT NOT NULL,            -- it gets later events
     lane       BIGINT NOT NULL,
     holder     TEXT   NOT NULL DEFAULT '', -- the task that has the lease

@@ -70,7 +70,10 @@ pub fn served_type(stated: Option<&str>) -> &'static str {
 pub fn disposition(served_type: &str, name: Option<&str>) -> String {
     let mut value = String::from(if served_type == UNKNOWN_TYPE { "attachment" } else { "inline" });
     if let Some(name) = name.and_then(file_name) {
-        value += "; filename*=UTF-8''";
+        // curl knows only the first form, which has no escapes that all clients read alike (RFC 6266 appendix D).
+        let is_plain = |letter: char| letter.is_ascii_alphanumeric() || " ()+,-.@_".contains(letter);
+        let plain = name.replace(|letter| !is_plain(letter), "_");
+        write!(value, "; filename=\"{plain}\"; filename*=UTF-8''").expect("a string has room");
         for byte in name.bytes() {
             match byte.is_ascii_alphanumeric() || b"-._".contains(&byte) {
                 true => value.push(byte.into()),
@@ -102,7 +105,7 @@ mod tests {
         for stated in [None, Some("text/html"), Some("image/svg+xml"), Some("image/png, text/html")] {
             assert_eq!(
                 disposition(served_type(stated), Some("ä\".html")),
-                "attachment; filename*=UTF-8''%C3%A4%22.html"
+                "attachment; filename=\"__.html\"; filename*=UTF-8''%C3%A4%22.html"
             );
         }
     }

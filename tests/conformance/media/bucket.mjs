@@ -20,7 +20,7 @@ export async function downloads(s3) {
   const part = await fetch(url, { headers: { range: "bytes=1-6" } });
   assert.deepEqual(
     [part.status, await part.text(), part.headers.get("content-type"), part.headers.get("content-disposition")],
-    [206, "script", "application/octet-stream", "attachment; filename*=UTF-8''%C3%A4%20b.html"],
+    [206, "script", "application/octet-stream", `attachment; filename="_ b.html"; filename*=UTF-8''%C3%A4%20b.html`],
   );
   for (const forged of [url.replace("application%2Foctet-stream", "text%2Fhtml"), url.replace("/original", "/seal"), url.split("?")[0]]) {
     assert.equal((await fetch(forged)).status, 403, forged);

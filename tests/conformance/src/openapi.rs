@@ -1,5 +1,5 @@
-//! `./x http`: tests the HTTP interface with a real PostgreSQL, and with requests that Schemathesis makes from the
-//! OpenAPI document.
+//! `./x http`: tests the HTTP interface with a real PostgreSQL, and with the requests and the clients that other programs make
+//! from the OpenAPI document.
 
 use std::path::Path;
 use std::process::Command;
@@ -40,6 +40,7 @@ pub fn run(args: &[String]) -> Result<Tally> {
     let mut tally = tests(&postgres, "service")?;
     tally += tests(&postgres, "serve")?;
     tally += requests(&postgres, seed, examples)?;
+    tally += crate::generators::run()?;
     Ok(tally)
 }
 
@@ -78,6 +79,8 @@ fn requests(postgres: &Postgres, seed: u64, examples: u32) -> Result<Tally> {
     // A busy machine must not fail the run.
     command.args(["--suppress-health-check", "all", "--request-timeout", "60"]);
     command.args(["--generation-database", "none"]);
+    let hooks = "import schemathesis\nschemathesis.serializer.alias('application/offset+octet-stream', 'application/octet-stream')\n";
+    command.env("SCHEMATHESIS_HOOKS", folder.write("hooks.py", hooks)?); // it does not know the content type of tus
     // It writes reports to its directory.
     let mut tally = Tally::one(run_within(command.current_dir(&*folder), LONGEST)?.success());
     let is_logged_in = ask(&address, "GET", "/v1/me", token, None)?["name"] == "alice";

@@ -328,7 +328,7 @@ fn to_gateway() -> impl Strategy<Value = ToGateway> {
         retry_after_ms,
         leader,
         limit: allowance::Limit::from_number(retry_after_ms % 16),
-        cause: throng_wire::Cause::from_number(retry_after_ms % 128),
+        cause: Cause::from_number(retry_after_ms % 128),
     });
     let result = prop_oneof![4 => answer().prop_map(Ok), 1 => refusal.prop_map(Err)];
     prop_oneof![

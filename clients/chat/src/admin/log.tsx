@@ -13,9 +13,9 @@ interface Entry {
 }
 
 export function Log() {
-  const [from, turn] = useState("");
+  const [cursor, turn] = useState("");
   const [page, problem] = useList<{ entries: Entry[]; users: Named[]; next?: string }>(
-    from ? `log?from=${from}` : "log",
+    cursor ? `log?cursor=${cursor}` : "log",
   );
   const nameOf = (id: string | null) => id && `@${named(id, page?.users).name}`;
   return (
@@ -33,7 +33,7 @@ export function Log() {
           </li>
         ))}
       </ul>
-      <Pages from={from} next={page?.next} turn={turn} />
+      <Pages cursor={cursor} next={page?.next} turn={turn} />
     </Section>
   );
 }

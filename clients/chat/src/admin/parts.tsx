@@ -168,18 +168,26 @@ export function Section({
   );
 }
 
-/** `from` and `next` are empty or missing on the first and the last page. */
-export function Pages({ from, next, turn }: { from: string; next: string | undefined; turn: (from: string) => void }) {
+/** `cursor` and `next` are empty or missing on the first and the last page. */
+export function Pages({
+  cursor,
+  next,
+  turn,
+}: {
+  cursor: string;
+  next: string | undefined;
+  turn: (to: string) => void;
+}) {
   const to =
     (place: string) =>
     ({ currentTarget }: { currentTarget: Element }) => {
       currentTarget.closest("section")?.scrollIntoView();
       turn(place);
     };
-  if (!from && !next) return null;
+  if (!cursor && !next) return null;
   return (
     <p class="line">
-      {from && (
+      {cursor && (
         <button type="button" class="txt" onClick={to("")}>
           First page
         </button>

@@ -41,13 +41,13 @@ interface Person {
 }
 
 export function People({ isBrief, isAdmin }: { isBrief: boolean; isAdmin: boolean }) {
-  const [[from, turn], [typed, type], [query, setQuery]] = [useState(""), useState(""), useState("")];
+  const [[cursor, turn], [typed, type], [query, setQuery]] = [useState(""), useState(""), useState("")];
   useEffect(() => {
     const timer = setTimeout(setQuery, TYPING_MS, typed.trim());
     return () => clearTimeout(timer);
   }, [typed]);
   const [page, problem] = useList<{ people: Person[]; next?: string }>(
-    query ? `people?q=${encodeURIComponent(query)}` : `people?from=${from}`,
+    query ? `people?q=${encodeURIComponent(query)}` : `people?cursor=${cursor}`,
   );
   const [chosen, choose] = useState<Person>();
   const [dialog, ask] = useQuestion();
@@ -88,7 +88,7 @@ export function People({ isBrief, isAdmin }: { isBrief: boolean; isAdmin: boolea
           </a>
         </p>
       ) : (
-        <Pages from={from} next={next} turn={turn} />
+        <Pages cursor={cursor} next={next} turn={turn} />
       )}
       {chosen && <Details person={chosen} isAdmin={isAdmin} ask={ask} onClose={() => choose(undefined)} />}
       {dialog}

@@ -53,8 +53,8 @@ const closing = ([{ id }, ...others]: Case, isDeleting: boolean): Question => ({
 });
 
 export function Reports({ isBrief }: { isBrief: boolean }) {
-  const [from, turn] = useState("");
-  const [page, problem] = useList<{ reports: Report[]; users: Named[]; next?: string }>(`reports?from=${from}`);
+  const [cursor, turn] = useState("");
+  const [page, problem] = useList<{ reports: Report[]; users: Named[]; next?: string }>(`reports?cursor=${cursor}`);
   const [dialog, ask] = useQuestion();
   const { reports = [], users } = page ?? {};
   const cases = casesOf(reports);
@@ -119,7 +119,7 @@ export function Reports({ isBrief }: { isBrief: boolean }) {
           );
         })}
       </ul>
-      {!isBrief && <Pages from={from} next={page?.next} turn={turn} />}
+      {!isBrief && <Pages cursor={cursor} next={page?.next} turn={turn} />}
       {dialog}
     </Section>
   );

@@ -75,9 +75,9 @@ const timeOf = (ageS?: number) =>
 export function Retention() {
   const session = useSession();
   const groups = useView(session.client.channels).filter((info) => info.class !== "direct");
-  const [from, turn] = useState("");
+  const [cursor, turn] = useState("");
   const [list, problem] = useList<{ rules: { channel?: string; max_age: number }[]; next?: string }>(
-    `retention?from=${from}`,
+    `retention?cursor=${cursor}`,
   );
   const [dialog, ask] = useQuestion();
   const nameOf = (id: string) => {
@@ -85,7 +85,7 @@ export function Retention() {
     return id ? (info && session.title(info)) || `Chat ${id.slice(0, 8)}` : "All chats";
   };
   const ages = new Map<string, number | undefined>([
-    ...(from ? [] : [["", undefined] as const]),
+    ...(cursor ? [] : [["", undefined] as const]),
     ...(list?.rules ?? []).map(({ channel = "", max_age }) => [channel, max_age] as const),
   ]);
   const add = () => ask(keeping(Object.fromEntries(groups.map(({ id }) => [id, nameOf(id)]))));
@@ -110,7 +110,7 @@ export function Retention() {
             </button>
           </p>
         ))}
-      <Pages from={from} next={list?.next} turn={turn} />
+      <Pages cursor={cursor} next={list?.next} turn={turn} />
       {dialog}
     </Section>
   );

@@ -1,7 +1,7 @@
 /** The buttons in the header of a chat. */
 
 import type { ChannelInfo } from "@throng/client";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { isErased, plural } from "../model/names.ts";
 import { silence } from "../model/roles.ts";
 import { listsOf } from "../session/lists.ts";
@@ -25,13 +25,17 @@ export function CallButtons({ info }: { info: ChannelInfo }) {
   const session = useSession();
   const [asked, ask] = useState<{ video: boolean }>();
   useView(session.people);
-  if (!useMayCall(info)) return null;
+  const mayCall = useMayCall(info);
   const start = (video: boolean) => {
     ask(undefined);
     void callLoaderOf(session).start(info.id, video);
   };
-  const size = info.class === "direct" ? 2 : session.people.members(info)?.length;
-  const call = (video: boolean) => (size && size <= 2 ? start(video) : ask({ video }));
+  const size = info.class === "direct" ? 2 : mayCall ? session.people.members(info)?.length : undefined;
+  const isPair = !!size && size <= 2;
+  const call = (video: boolean) => (isPair ? start(video) : ask({ video }));
+  // A click may come before the kind and the size of the chat are known.
+  useEffect(() => void (asked && isPair && start(asked.video)), [isPair]);
+  if (!mayCall) return null;
   return (
     <>
       <button type="button" class="ico" aria-label="Voice call" onClick={() => call(false)}>

@@ -3,8 +3,8 @@
 import { type Attachment, type ChannelEvent, type ChannelId, filesOf, type SendOutcome } from "@throng/client";
 import type { ComponentChildren, Ref } from "preact";
 import { useImperativeHandle, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { type Mentionable, mentioned } from "../model/mentions.ts";
-import { complain } from "../ui/complaint.tsx";
+import { type Mentionable, mentioned, unreached } from "../model/mentions.ts";
+import { complain, complaint } from "../ui/complaint.tsx";
 import { EmojiButton } from "../ui/emoji.tsx";
 import { useMedia, useSession, useView } from "../ui/hooks.ts";
 import { Topic } from "./topic.tsx";
@@ -31,7 +31,8 @@ interface ComposerProps {
   readonly onSend: (text: string, replyTo: Pick<ChannelEvent, "seq" | "sender"> | undefined) => Promise<SendOutcome>;
   /** Called instead of `onSend` for a message with files, which is sent when they are uploaded. */
   readonly onSendFiles?: () => void;
-  readonly onEdit: (message: ChannelEvent, text: string) => void;
+  /** Resolves to whether the message has the new text. */
+  readonly onEdit: (message: ChannelEvent, text: string) => Promise<boolean>;
   /** The reader wants to change the last message. */
   readonly onEditLast: () => void;
   readonly onTyping: (isTyping: boolean) => void;
@@ -42,7 +43,7 @@ interface ComposerProps {
 
 export function Composer(props: ComposerProps) {
   const { channel, title, people, silence, onSend, onEdit, onEditLast, onTyping, handle, children } = props;
-  const { connection, drafts, edits, quotes } = useSession();
+  const { connection, drafts, edits, quotes, me, people: known } = useSession();
   const isOffline = useView(connection).type === "offline";
   const isTouch = useMedia("(pointer: coarse)");
   const field = useRef<HTMLTextAreaElement>(null);
@@ -110,6 +111,15 @@ export function Composer(props: ComposerProps) {
     // On a touch screen the keyboard would cover the messages.
     if (!isTouch) field.current?.focus();
   }, [channel]);
+  // The next key would otherwise overwrite what another tab has typed, or what has come back after a refusal.
+  useLayoutEffect(() => {
+    const follow = () => {
+      const draft = drafts.of(channel);
+      if (!isEditing && !edits.has(channel) && field.current?.value.trim() !== draft.trim()) show(draft);
+    };
+    follow();
+    return drafts.subscribe(follow);
+  }, [channel, isEditing, silence]);
 
   const pick = (char: string) => {
     field.current?.focus();
@@ -120,16 +130,20 @@ export function Composer(props: ComposerProps) {
     event.preventDefault();
     const text = field.current?.value.trim() ?? "";
     field.current?.focus();
+    const giveBack = () => drafts.put(channel, `${text}\n${drafts.of(channel)}`.trim());
+    // A direct chat is the usual place to talk about others.
+    const absent = people.length > 1 && unreached(text, people).find((name) => (known.named(name)?.id ?? me) !== me);
+    if (absent) complaint.set(`@${absent} is not notified. Only members of this chat can be mentioned.`);
     if (files.send(text, mentioned(text, people, quoted?.sender))) return write("");
     if (!text && !(edited && filesOf(edited).length)) return; // files need no caption
     if (edited) {
-      if (text !== edited.text) onEdit(edited, text);
+      if (text !== edited.text) void onEdit(edited, text).then((isStored) => isStored || giveBack());
     } else {
       write("");
       void onSend(text, quoted).then((result) => {
         // These have not reached the outbox, so no row shows them.
         if (result.outcome !== "rejected" || !/busy|offline/.test(result.error.code)) return;
-        write(`${text}\n${drafts.of(channel)}`.trim());
+        giveBack();
         complain(result.error, "send");
       });
     }

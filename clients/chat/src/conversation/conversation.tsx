@@ -102,7 +102,7 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
   const isOnline = useView(client.state).status === "online";
   useArrival(chat, thread ? undefined : seq, isListed);
   const isDeleted = timeline.events.some(isDeletion);
-  if (isDeleted || (isOnline && timeline.loading && !isListed))
+  if (isDeleted || (isOnline && (timeline.loading || timeline.error) && !isListed))
     return <NotAvailable channel={channel} isDeleted={isDeleted} />;
 
   // A reply that has failed shows here too, since its thread may be closed.
@@ -151,7 +151,7 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
           }}
           onKeyDown={(event) => onMessageKey(event, chat)}
         >
-          {isEmpty && !timeline.loading && <Empty info={info} title={title} />}
+          {isEmpty && !timeline.loading && !timeline.error && <Empty info={info} title={title} />}
           <Unsent channel={channel} timeline={{ ...timeline, events: loaded.events, pending }} composer={composer} />
         </Scroller>
         {info.isRequest ? (

@@ -90,7 +90,11 @@ function draw(parts: readonly Part[], hasLinks: boolean, words: (typed: string) 
       case "ul":
       case "ol":
       case "blockquote":
-        return <part.type dir="auto">{inner(part)}</part.type>;
+        return (
+          <part.type dir="auto" data-marker={part.marker}>
+            {inner(part)}
+          </part.type>
+        );
       default:
         return <part.type>{inner(part)}</part.type>;
     }

@@ -5,7 +5,9 @@
 
 import { type Channel, filesOf, type PendingMessage, type Timeline } from "@throng/client";
 import type { ComponentChildren, RefObject } from "preact";
+import { openThread } from "../base/route.ts";
 import { continues } from "../model/transcript.ts";
+import { useChat } from "../ui/chat-context.ts";
 import { useSession, useView } from "../ui/hooks.ts";
 import type { ComposerHandle } from "./composer.tsx";
 import { Message } from "./message.tsx";
@@ -18,6 +20,7 @@ interface UnsentProps {
 }
 
 export function Unsent({ channel, timeline: { events, pending }, composer }: UnsentProps) {
+  const { thread } = useChat();
   const isOffline = useView(useSession().connection).type === "offline";
   const isFailed = ({ state }: PendingMessage) => state === "rejected" || state === "unknown";
   const isWaiting = ({ state }: PendingMessage) => state === "sending" && isOffline;
@@ -34,7 +37,7 @@ export function Unsent({ channel, timeline: { events, pending }, composer }: Uns
       )}
       {failed.length > 0 && (
         <Tray title="Only you can see these">
-          <Group messages={failed} actions={(message) => actionsOn(message, channel, composer)} />
+          <Group messages={failed} actions={(message) => actionsOn(message, channel, composer, thread)} />
         </Tray>
       )}
     </>
@@ -84,7 +87,12 @@ function Tray({ title, children }: { title: string; children: ComponentChildren 
   );
 }
 
-function actionsOn(message: PendingMessage, channel: Channel, composer: RefObject<ComposerHandle | null>): Actions {
+function actionsOn(
+  message: PendingMessage,
+  channel: Channel,
+  composer: RefObject<ComposerHandle | null>,
+  shownThread: number | undefined,
+): Actions {
   return {
     again: () => {
       if (message.state === "rejected") {
@@ -96,6 +104,8 @@ function actionsOn(message: PendingMessage, channel: Channel, composer: RefObjec
       composer.current?.focus();
     },
     edit: () => {
+      // The field of the chat would send a reply to everyone. Its thread shows it with the same actions.
+      if (message.threadOnly && message.thread !== shownThread) return openThread(channel.id, message.thread!);
       channel.discard(message.key);
       composer.current?.insert(message.text, filesOf(message));
     },

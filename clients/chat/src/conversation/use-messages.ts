@@ -17,8 +17,8 @@ interface Messages {
   readonly aimed: { readonly message?: ChannelEvent; readonly chat: Chat };
   /** The message to delete, if the reader agrees. */
   readonly doomed: ChannelEvent | undefined;
-  /** Replaces the text of a message. */
-  readonly change: (message: ChannelEvent, text: string) => void;
+  /** Replaces the text of a message. Resolves to whether that has succeeded. */
+  readonly change: (message: ChannelEvent, text: string) => Promise<boolean>;
   /** Deletes the message, or keeps it. */
   readonly decide: (isAgreed: boolean) => void;
   /** Why the last change was refused. */
@@ -43,7 +43,11 @@ export function useMessages(
 
   const attempt = (change: Promise<void>, action: Action = "change") => {
     setProblem("");
-    change.catch((error) => setProblem(sentence(error, action)));
+    const refuse = (error: unknown) => {
+      setProblem(sentence(error, action));
+      return false;
+    };
+    return change.then(() => true, refuse);
   };
   const find = (seq: number) => {
     const { events } = channel.events.snapshot;
@@ -58,11 +62,11 @@ export function useMessages(
     edit: (message) => composer.current?.edit(message),
     react: ({ seq, reactions }, emoji) => {
       const isOwn = (find(seq)?.reactions ?? reactions).some((reaction) => reaction.emoji === emoji && reaction.own);
-      attempt(channel.react(seq, emoji, !isOwn));
+      void attempt(channel.react(seq, emoji, !isOwn));
     },
     remove: setDoomed,
     mayRemove: ({ own }) => own || isAdmin.current,
-    pin: ({ seq }, isPinned) => attempt(channel.pin(seq, isPinned), "pin"),
+    pin: ({ seq }, isPinned) => void attempt(channel.pin(seq, isPinned), "pin"),
     mayPin: () => mayPin.current,
     aim: (message, anchor, from = chat) => {
       setAimed({ message, chat: from });
@@ -72,7 +76,7 @@ export function useMessages(
   const chat: Chat = useMemo(makeChat, [channel]);
   const decide = (isAgreed: boolean) => {
     setDoomed(undefined);
-    if (isAgreed && doomed) attempt(channel.delete(doomed.seq));
+    if (isAgreed && doomed) void attempt(channel.delete(doomed.seq));
   };
   const change = ({ seq, text: old }: ChannelEvent, text: string) =>
     attempt(channel.edit(seq, text, { mentions: newlyMentioned(old, text, people) }), "edit");

@@ -66,7 +66,7 @@ export function usePlace(channel: Channel, hasLink: boolean, unreadFrom: number 
     if (unreadFrom) return { seq: unreadFrom, isToUnread: true };
     return kept ?? (unread ? { seq: read + 1, isToUnread: true } : { seq: Infinity });
   };
-  const { events, loading } = channel.events.snapshot;
+  const { events, loading, error } = channel.events.snapshot;
   useLayoutEffect(() => {
     const first = opening();
     // Without a connection, the newest events are all that the device has.
@@ -75,7 +75,7 @@ export function usePlace(channel: Channel, hasLink: boolean, unreadFrom: number 
     else if (!hasLink) void go(first);
   }, []);
   // What the device knew of the chat may have been out of date.
-  const isCurrent = isOpen || (!loading && (events.at(-1)?.seq ?? 0) >= channel.info.snapshot.head);
+  const isCurrent = isOpen || (!loading && !error && (events.at(-1)?.seq ?? 0) >= channel.info.snapshot.head);
   useLayoutEffect(() => {
     if (!isCurrent) return;
     const wanted = move.current?.isChosen ? move.current : opening();

@@ -13,16 +13,16 @@ import { directoryOf } from "./server.ts";
 /** The first page loads at once. The list is empty on a server where anyone can sign up. */
 export function useColleagues() {
   const { accounts, people } = useSession();
-  const [{ list, more }, setLoaded] = useState<{ list?: readonly Profile[]; more?: boolean }>({});
+  const [{ list, next }, setLoaded] = useState<{ list?: readonly Profile[]; next?: string | undefined }>({});
   const [problem, attempt] = useAttempt("find");
   const load = async () => {
-    const page = await directoryOf(accounts).colleagues(list?.at(-1)?.name);
+    const page = await directoryOf(accounts).colleagues(next);
     if (page.people.length) people.remember(page.people);
-    setLoaded({ list: [...(list ?? []), ...page.people], more: page.more });
+    setLoaded({ list: [...(list ?? []), ...page.people], next: page.next });
   };
   const loadMore = () => attempt(load());
   useEffect(loadMore, []);
-  return { list, more, problem, loadMore };
+  return { list, more: next !== undefined, problem, loadMore };
 }
 
 /** Appears if the user has colleagues. */

@@ -191,5 +191,6 @@ async function pageOf(
 function withChatId(session: Session, query: string): string {
   const { chat } = parsed(query) ?? {};
   const [only, other] = chat && chat[0] !== "@" ? findChats(session, session.client.channels.snapshot, chat) : [];
-  return only && !other ? withOperator(query, "in", only.id) : query;
+  const isNamed = (info = only) => !!info && !!chat && folded(session.title(info)) === folded(chat);
+  return only && (!other || (isNamed() && !isNamed(other))) ? withOperator(query, "in", only.id) : query;
 }

@@ -39,7 +39,11 @@ parser.block.ruler.before(
   { alt: ["paragraph", "blockquote"] },
 );
 
-/** For each paragraph, 1 at the characters that belong to an address, a name or a product such as 2*3. */
+/** A product such as 2*3 or a*b, and names of Python in a path or a call, such as `__init__.py` and `self.__dict__`. */
+const NO_EMPHASIS =
+  /(?<=\d)\*+(?=\d)|(?<=[A-Za-z\d])\*(?=[A-Za-z\d])|(?<=\w[./])__\w{1,40}__|__\w{1,40}__(?=\.\w|[(/])/g;
+
+/** For each paragraph, 1 at the characters that belong to an address or a name, or are no emphasis. */
 const literals = new WeakMap<StateInline, Uint8Array>();
 
 function literalsOf(state: StateInline): Uint8Array {
@@ -47,7 +51,7 @@ function literalsOf(state: StateInline): Uint8Array {
   if (known) return known;
   const found = new Uint8Array(state.src.length);
   for (const { start, end } of [...addressesIn(state.src), ...namesIn(state.src)]) found.fill(1, start, end);
-  for (const { 0: stars, index } of state.src.matchAll(/(?<=\d)\*+(?=\d)/g)) found.fill(1, index, index + stars.length);
+  for (const { 0: marks, index } of state.src.matchAll(NO_EMPHASIS)) found.fill(1, index, index + marks.length);
   literals.set(state, found);
   return found;
 }

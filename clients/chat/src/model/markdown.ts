@@ -54,12 +54,14 @@ function tree(tokens: readonly Token[], budget: Budget): readonly Part[] | undef
     if (type && token.nesting > 0) {
       const value = type === "li" && token.info && { value: Number(token.info) };
       const align = /center|right/.exec(String(token.attrGet("style")))?.[0];
-      const branch: Branch = { type, parts: [], ...value, ...(align && { align }) };
+      const marker = type === "ul" && token.markup !== "*" && { marker: token.markup };
+      const branch: Branch = { type, parts: [], ...value, ...marker, ...(align && { align }) };
       parts.push(branch);
       if (open.push(branch.parts) > DEPTH_MAX) return undefined;
     } else if (type) {
       open.pop();
     } else if (token.type === "link_open") {
+      if (token.attrGet("title")) return undefined; // it would not be shown
       target = String(token.attrGet("href"));
     } else if (token.type === "link_close") {
       if (label !== target) parts.push(" (", linkTo(target) ?? target, ")");

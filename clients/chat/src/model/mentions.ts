@@ -71,6 +71,10 @@ export function mentioned(
   return found.some(({ user }) => !user) ? EVERYONE : found.flatMap(({ user }) => user ?? []);
 }
 
+/** The names in a text that it cannot mention. */
+export const unreached = (text: string, people: readonly Mentionable[]): readonly string[] =>
+  [...addressed(text)].filter((name) => !people.some((person) => person.name === name));
+
 /** Whom an edit adds to a message. It cannot add everyone. */
 export function newlyMentioned(old: string, text: string, people: readonly Mentionable[]): readonly UserId[] {
   const [before, after] = [old, text].map(addressed);
@@ -83,9 +87,13 @@ export function typedName(text: string): { readonly start: number; readonly quer
   return query === undefined ? undefined : { start: text.length - query.length - 1, query: query.toLowerCase() };
 }
 
-/** People with a word that begins like the typed text. */
+/** People with a word that begins like the typed text. Enter takes the first, so a name that is complete leads. */
 export function suggest(query: string, people: readonly Mentionable[], most: number): readonly Mentionable[] {
   const fits = ({ name, label }: Mentionable) =>
     `${name} ${label}`.split(/\s+/).some((word) => folded(word).startsWith(folded(query)));
-  return people.filter(fits).slice(0, most);
+  const isTyped = ({ name }: Mentionable) => Number(name === query);
+  return people
+    .filter(fits)
+    .sort((one, other) => isTyped(other) - isTyped(one))
+    .slice(0, most);
 }

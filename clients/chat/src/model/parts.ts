@@ -19,6 +19,8 @@ export interface Branch {
   readonly parts: Part[];
   /** The number that the sender gave to an item of a list. */
   readonly value?: number;
+  /** The `+` or `-` before the items of a list. It is shown as typed, since it may be a sign, or belong to a diff. */
+  readonly marker?: string;
   /** The alignment of a cell. */
   readonly align?: string;
 }

@@ -73,7 +73,7 @@ export function initial(name: string): string {
 
 /** The characters of a message that a preview is made of. This also bounds the time of the patterns below. */
 const PREVIEW_CHARS = 400;
-const LINE_MARKS = /^ *(?:(?:>+|[-+*]) +)+(?=\S)/gm;
+const LINE_MARKS = /^ *(?:(?:>+|\*) +)+(?=\S)/gm;
 const TABLE_RULE = /^(?=.*\|)[ |:-]*--[ |:-]*$/gm;
 const LABELLED = /\[([^[\]]+)\]\((?:https?|mailto):\S+\)/g;
 const SPANS = /(`{1,2})([^`].*?)\1|(?<![\w\\/@*~-])(\*{1,3}|_{1,3}|~~)(?![\s*~])(.*?[^\s\\])\3(?![a-z\d*])/gi;

@@ -113,7 +113,8 @@ export class Notifier extends Value<Notifying> {
   #watch(): void {
     const { channels, state } = this.#session.client;
     for (const info of channels.snapshot) {
-      const now = calls(info, Date.now());
+      const calling = calls(info, Date.now());
+      const now = calling && calling + info.mentions; // an edit can add a mention to a message that is unread already
       const before = this.#before.get(info.id) ?? (this.#isComplete ? 0 : now);
       this.#before.set(info.id, now);
       if (!this.#isComplete || !this.#isOn) this.#notified.set(info.id, info.head);

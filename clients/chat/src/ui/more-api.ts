@@ -180,7 +180,7 @@ export interface ThreadProps {
   readonly silence: string;
   /** Why a change was refused, while the chat is hidden. */
   readonly problem: string;
-  readonly onEdit: (message: ChannelEvent, text: string) => void;
+  readonly onEdit: (message: ChannelEvent, text: string) => Promise<boolean>;
   readonly onClose: () => void;
   /** The menus of messages, while the chat is hidden. */
   readonly children: ComponentChildren;

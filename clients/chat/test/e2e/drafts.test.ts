@@ -62,6 +62,39 @@ async function open(name: string, options = {}): Promise<Page> {
 }
 
 scenario(
+  "typed text outlasts a second tab and a refused edit, and a stranger's name is pointed out",
+  skip,
+  async () => {
+    const { owner, path, stored } = await group(["ida", "jon", "kim"]);
+    const page = await open("jon");
+    const tab = await page.context().newPage();
+    await tab.goto(page.url());
+    await field(tab).fill("from the other tab");
+    await hasValue(field(page), "from the other tab");
+    await tab.close();
+    await field(page).press("Enter");
+    await stored("from the other tab");
+
+    await choose(page, "from the other tab", "Edit");
+    await page.getByLabel("Edit your message").fill("much better words");
+    const { events } = await owner.request<{ events: { seq: number; text?: string }[] }>("GET", `${path}/events`);
+    await owner.request("DELETE", `${path}/messages/${events.find(({ text }) => text === "from the other tab")!.seq}`);
+    await page.getByLabel("Edit your message").press("Enter");
+    await hasValue(field(page), "much better words");
+
+    const { users } = await owner.request<{ users: { id: string }[] }>("GET", "/v1/users?name=kim");
+    await owner.request("DELETE", `${path}/members/${users[0]!.id}`);
+    await page
+      .getByRole("log")
+      .getByText(/removed/)
+      .waitFor();
+    await field(page).fill("@kim, please deploy");
+    await click(page, "Send");
+    await page.getByText("@kim is not notified").waitFor();
+  },
+);
+
+scenario(
   "a draft keeps its quote in another chat and across a reload, and the quote fits the window",
   skip,
   async () => {

@@ -64,7 +64,7 @@ scenario("messages are formatted, their senders can be told apart, and any emoji
   await log.locator("ul").getByRole("link", { name: "https://throng.dev/b" }).waitFor();
   await log.locator("blockquote", { hasText: "<img src=x>" }).waitFor();
   await log.locator("mark.at").waitFor();
-  await row(page, "Friday, six 18:00, @alice: keys the plan").waitFor();
+  await row(page, "Friday, six 18:00, @alice: - keys - the plan").waitFor();
   assert.ok((await log.locator("a").count()) < 110);
   for (const name of ["bob", "dave"]) await log.getByText(`${LONG_NAME} @${name}`).last().waitFor();
   await inspect(page, "markdown");

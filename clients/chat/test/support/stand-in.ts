@@ -184,7 +184,7 @@ export class StandIn extends FakeServer {
       case "GET /v1/search":
         return [200, { hits: [], complete: true }];
       case "GET /v1/colleagues":
-        return [200, { users: [], more: false }];
+        return [200, { users: [] }];
       case "GET /v1/directory":
         return [200, { groups: [] }];
       case "GET /v1/users": {
@@ -228,6 +228,6 @@ function profile({ id, name, display_name }: Account): Http.Profile {
   return { id, name, display_name };
 }
 
-function refuse(status: number, code: string, rule = "give up"): Answer {
+function refuse(status: number, code: Http.Problem["code"], rule: Http.Problem["rule"] = "give up"): Answer {
   return [status, { title: code, status, code, rule, detail: code } satisfies Http.Problem];
 }

@@ -9,7 +9,9 @@ import { oneLine } from "../../src/model/text.ts";
 function written(parts: readonly Part[]): string {
   const write = (part: Part) => {
     if (typeof part === "string") return part;
-    return "parts" in part ? `${part.type}${part.value ?? ""}(${written(part.parts)})` : `${part.type}(${part.text})`;
+    return "parts" in part
+      ? `${part.type}${part.value ?? part.marker ?? ""}(${written(part.parts)})`
+      : `${part.type}(${part.text})`;
   };
   return parts.map(write).join("");
 }
@@ -22,7 +24,12 @@ const hrefs = (text: string) => flat(partsOf(text, true, format)).flatMap((part)
 const FORMATTED = [
   ["**a** *b* _c_ ~~d~~ `*e*`", "p(strong(a) em(b) em(c) s(d) code(*e*))", "a b c d *e*"],
   ["***a*** and **b _c_**\nd", "p(em(strong(a)) and strong(b em(c))\nd)", "a and b c d"],
-  ["Bring:\n- a\n  - b\n- c\nThanks", "p(Bring:)ul(li(p(a)ul(li(p(b))))li(p(c)))p(Thanks)", "Bring: a b c Thanks"],
+  [
+    "Bring:\n- a\n  - b\n- c\nThanks",
+    "p(Bring:)ul-(li(p(a)ul-(li(p(b))))li(p(c)))p(Thanks)",
+    "Bring: - a - b - c Thanks",
+  ],
+  ["+ 500\n- 200\n* 3", "ul+(li(p(500)))ul-(li(p(200)))ul(li(p(3)))", "+ 500 - 200 3"],
   ["3. a\n7. b", "ol(li3(p(a))li7(p(b)))", "3. a 7. b"],
   ["> Friday?\nYes", "blockquote(p(Friday?))p(Yes)", "Friday? Yes"],
   ["*a*\n```js\n*b*\n```", "p(em(a))fence(*b*)", "a *b*"],
@@ -45,6 +52,8 @@ test("text without formatting is the same before and after the library has loade
   const faces = ["¯\\_(ツ)_/¯", ">:( *", ">_<", "-_-", "*", "-", "+1 *", "42. ", "~~~ hi ~~~ a", "# 1 *"];
   const others = [
     "2*3*4",
+    "SELECT a*b*c",
+    "__init__.py, self.__dict__ and __len__()",
     "a * b * c",
     "snake_case_name",
     "C:\\*.txt",

@@ -82,3 +82,8 @@ test("faces are at the last message that each person has read", () => {
   );
   assert.deepEqual(readBy(readers, 5), ["b", "c"]);
 });
+
+test("a name that is typed in full is suggested first", () => {
+  const people = ["anna", "annabel", "ann"].map((name) => ({ name, label: name, user: name }));
+  assert.deepEqual(suggest("ann", people, 2), [people[2], people[0]]);
+});

@@ -25,6 +25,19 @@ export const checkType = <T>(value: T, name: string, type: "string" | "boolean" 
 export const checkNumber = (value: number, name: string): number =>
   demand(value, name, Number.isSafeInteger(value) && value >= 0, "an integer >= 0");
 
+/** 0 means none. Any other time before March 1973 is in seconds, or is a duration. */
+export const checkTime = (value: number, name: string): number =>
+  demand(value, name, !checkNumber(value, name) || value >= 1e11, "a time in Unix milliseconds, as from Date.now()");
+
+/** Plain JavaScript would otherwise ignore a misspelt option. */
+export function checkFields<T extends object>(value: T, name: string, known: readonly string[]): T {
+  for (const field of Object.keys(checkType(value, name, "object"))) checkChoice(field, `a field of ${name}`, known);
+  return value;
+}
+
+export const checkSendOptions = <T extends object>(options: T): T =>
+  checkFields(options, "options", ["replyTo", "thread", "alsoInChat", "mentions", "attributes"]);
+
 export const checkChoice = <T>(value: T, name: string, choices: readonly T[]): T =>
   demand(value, name, choices.includes(value), `one of ${choices.join(", ")}`);
 

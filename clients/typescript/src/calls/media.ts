@@ -74,9 +74,15 @@ export class Media {
         audio: hasAudio && (microphone ? { deviceId: { exact: microphone } } : true),
         video: hasVideo && { ...CAMERA, ...(camera && { deviceId: { exact: camera } }) },
       });
-    return get(this.#devices).catch((error) =>
-      error.name === "OverconstrainedError" ? get({}) : Promise.reject(error),
-    );
+    // A chosen device that is gone or does not open must not prevent calls, in which alone another one can be chosen.
+    const { microphone, camera } = this.#devices;
+    const others = [
+      ...(microphone && camera ? [{ microphone }, { camera }] : []),
+      ...(microphone || camera ? [{}] : []),
+    ];
+    const orElse = (other: Devices) => (error: Error) =>
+      error.name === "NotAllowedError" ? Promise.reject(error) : get(other);
+    return others.reduce((stream, other) => stream.catch(orElse(other)), get(this.#devices));
   }
 
   close(): void {

@@ -19,7 +19,18 @@ import type {
   Timeline,
   View,
 } from "../api.js";
-import { checkChoice, checkId, checkIds, checkNumber, checkPlain, checkType, demand } from "../base/arguments.js";
+import {
+  checkChoice,
+  checkFields,
+  checkId,
+  checkIds,
+  checkNumber,
+  checkPlain,
+  checkSendOptions,
+  checkTime,
+  checkType,
+  demand,
+} from "../base/arguments.js";
 import { thrown } from "../base/errors.js";
 import { checkOptions } from "../connection/setup.js";
 import { PRESENCE, withStates } from "../engine/activity.js";
@@ -151,13 +162,7 @@ export class ChannelView implements Channel {
   }
 
   async send(content: Content, options: SendOptions = {}): Promise<SendOutcome> {
-    const {
-      replyTo,
-      thread,
-      alsoInChat,
-      mentions,
-      attributes: given = new Map(),
-    } = checkType(options, "options", "object");
+    const { replyTo, thread, alsoInChat, mentions, attributes: given = new Map() } = checkSendOptions(options);
     const attributes = new Map(demand(given, "attributes", given instanceof Map, "a Map"));
     for (const [key, value] of attributes) {
       demand(
@@ -244,7 +249,7 @@ export class ChannelView implements Channel {
   async history(from: { after: number } | { since: number }): Promise<readonly ChannelEvent[]> {
     const { after, since } = checkType(from, "options", "object") as { after: number; since?: number };
     if (since === undefined) return this.call("history", this.id, checkNumber(after, "after"));
-    return (await this.call("listed", this.id, { selection: Selection.Since, since: checkNumber(since, "since") }))
+    return (await this.call("listed", this.id, { selection: Selection.Since, since: checkTime(since, "since") }))
       .events;
   }
 
@@ -276,7 +281,7 @@ export class ChannelView implements Channel {
   }
 
   async #moderate(user: string, measure: Measure, until: number, role?: Role): Promise<void> {
-    checkNumber(until, "until");
+    checkTime(until, "until");
     await this.#ask("MODERATE", { user: checkId(user), measure, until, role });
   }
 
@@ -407,7 +412,11 @@ export class ClientView implements Client {
   }
 
   async create(members: readonly string[], options: { class?: "group" | "open" } = {}): Promise<Channel> {
-    const kind = checkChoice(checkPlain(options).class ?? "group", "class", ["group", "open"] as const);
+    const kind = checkChoice(
+      checkFields(checkPlain(options), "options", ["class", "encrypted"]).class ?? "group",
+      "class",
+      ["group", "open"] as const,
+    );
     const id = `0${randomHex(16).slice(1)}`; // the first bit belongs to direct channels (W-ID-2)
     return this.channel(await this.call("create", id, checkIds(members, "members"), kind));
   }

@@ -1,7 +1,7 @@
 /** Settings and roles in the form of the wire (SPEC §12). */
 
 import type { ChannelEvent, ChannelSettings, Notice, Role } from "../api.js";
-import { checkChoice, checkNumber, checkType } from "../base/arguments.js";
+import { checkChoice, checkFields, checkNumber, checkType } from "../base/arguments.js";
 import { isOn, numberIn } from "../engine/changes.js";
 import type { Event } from "../engine/timeline.js";
 import { decodeText, encodeText, Reader, toHex, varints } from "../wire/bytes.js";
@@ -57,7 +57,7 @@ export const settingsOf = (values: Attributes) => read(values, true) as ChannelS
 
 export function writeSettings(changes: Partial<ChannelSettings>): Attributes {
   const values = new Map<number, Uint8Array>();
-  checkType(changes, "changes", "object");
+  checkFields(changes, "changes", [...Object.keys(SETTINGS), "role", "mutedUntil"]); // also what `settings` returns
   for (const [key, [id, form]] of ENTRIES) {
     if (changes[key] !== undefined) values.set(id, form.write(changes[key], key));
   }

@@ -40,10 +40,10 @@ export interface Directory {
    */
   people(text: string): Promise<readonly Profile[]>;
   /**
-   * Up to 200 people of a team's server, by username. `after`: the last name of the page before. The list is empty if
+   * Up to 200 people of a team's server, by username. `cursor`: the `next` of the page before. The list is empty if
    * anyone can sign up.
    */
-  colleagues(after?: string): Promise<{ readonly people: readonly Profile[]; readonly more: boolean }>;
+  colleagues(cursor?: string): Promise<{ readonly people: readonly Profile[]; readonly next: string | undefined }>;
   /** Sets what the user tells others, with up to 64 characters. An empty text removes it. */
   setStatus(status: string): Promise<Profile>;
   /** Up to 20 listed groups whose name contains the text; without a text, the largest. Join them with `client.join`. */

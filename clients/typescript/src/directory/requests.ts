@@ -60,10 +60,10 @@ export function httpDirectory({ token, url }: Server): Directory {
   const server = { token: checkType(token, "token", "function"), url };
   return {
     people: async (text) => (await call<Http.Profiles>(server, "GET", `/v1/users?${query(text)}`)).users.map(profileOf),
-    async colleagues(after = "") {
-      const path = `/v1/colleagues${after && `?${new URLSearchParams({ after: checkType(after, "after", "string") })}`}`;
-      const { users, more } = await call<Http.Profiles & { more: boolean }>(server, "GET", path);
-      return { people: users.map(profileOf), more };
+    async colleagues(cursor = "") {
+      const path = `/v1/colleagues${cursor && `?${new URLSearchParams({ cursor: checkType(cursor, "cursor", "string") })}`}`;
+      const { users, next } = await call<Http.Profiles & { next?: string }>(server, "GET", path);
+      return { people: users.map(profileOf), next };
     },
     setStatus: async (status) =>
       profileOf(await call(server, "PATCH", "/v1/me", { status: checkType(status, "status", "string") })),
@@ -84,7 +84,10 @@ export function httpDirectory({ token, url }: Server): Directory {
     setPhoto: async (photo) => profileOf(await putPhoto(server, "/v1/me", photo)),
     setGroupPhoto: async (id, photo) => void (await putPhoto(server, channelPath(id), photo)),
     invite: async (id, days = 7, password) =>
-      call(server, "POST", `${channelPath(id)}/invitations`, { days: checkNumber(days, "days"), password }),
+      call(server, "POST", `${channelPath(id)}/invitations`, {
+        expires_in: checkNumber(days, "days") * 86_400,
+        password,
+      }),
     async invitation(code) {
       type Answer = { group: Card; inviter?: Http.Profile; expires: number; admits: boolean };
       const { group, inviter, expires, admits } = await raw<Answer>(server, "GET", invitationPath(code));

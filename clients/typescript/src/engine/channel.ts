@@ -1,6 +1,7 @@
 /** What the engine knows of one channel, and its snapshots. */
 
 import type { Audience, ChannelInfo, Member, Timeline as Snapshot } from "../api.js";
+import type { Failure } from "../base/errors.js";
 import { Rounds } from "../base/rounds.js";
 import { Kind } from "../wire/values.js";
 import { apply } from "./changes.js";
@@ -42,6 +43,8 @@ export interface Chan extends Facts {
   isLive: boolean;
   /** Loads what is missing. */
   readonly loading: Rounds;
+  /** Why the last attempt at that was refused for good. */
+  error?: Failure | undefined;
   older?: Promise<boolean> | undefined;
   info?: ChannelInfo;
   /** Numbers of the members who are typing. */
@@ -85,7 +88,10 @@ export function infoOf(chan: Chan, user?: string): ChannelInfo {
   return { ...row, ...unreadIn(chan, user), ...flagsOf(markOf(chan)) };
 }
 
-export function snapshotOf({ line, outbox, isLive, names, typing, seen, audience }: Chan, user?: string): Snapshot {
+export function snapshotOf(
+  { line, outbox, isLive, names, typing, seen, audience, error }: Chan,
+  user?: string,
+): Snapshot {
   const sends = outbox.sends.filter(({ hidden }) => !hidden);
   const readers = new Map<string, number>();
   const receivers = new Map<string, number>();
@@ -100,7 +106,8 @@ export function snapshotOf({ line, outbox, isLive, names, typing, seen, audience
     events: sends.filter(({ type }) => type !== Kind.Message).reduce(apply, line.events),
     pending: sends.filter(({ type }) => type === Kind.Message).map(shown),
     hasOlder: line.hasOlder,
-    loading: !isLive || line.cursor < line.head,
+    loading: !error && (!isLive || line.cursor < line.head),
+    error,
     typing: typing.flatMap((member) => names.get(member) ?? []).filter((name) => name !== user),
     readers,
     receivers,

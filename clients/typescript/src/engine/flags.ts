@@ -1,7 +1,7 @@
 /** What the user has chosen for a channel in the list of chats (SPEC §11, FLAG). */
 
 import type { ChannelFlags } from "../api.js";
-import { checkChoice, checkNumber, checkType } from "../base/arguments.js";
+import { checkChoice, checkTime, checkType } from "../base/arguments.js";
 import { bitsOf, Flag, RowState } from "../wire/values.js";
 import type { Mark } from "./marks.js";
 
@@ -28,6 +28,6 @@ export const flagChanges = (changes: Partial<ChannelFlags>): { flag: Flag; value
     if (flag === Flag.Notify) value = NOTIFY.indexOf(checkChoice(value as ChannelFlags["notify"], name, NOTIFY));
     return {
       flag,
-      value: flag > Flag.MutedUntil ? +checkType(value, name, "boolean") : checkNumber(value as number, name),
+      value: flag > Flag.MutedUntil ? +checkType(value, name, "boolean") : checkTime(value as number, name),
     };
   });

@@ -5,6 +5,7 @@
  */
 
 import type { Member } from "../api.js";
+import type { Failure } from "../base/errors.js";
 import { GAP_MAX, HISTORY_PAGE, PAGE } from "../base/limits.js";
 import type { Expiry } from "../connection/requests.js";
 import type { Answer, Fields, Request } from "../wire/frames.js";
@@ -41,10 +42,13 @@ export class Loader {
   async run(chan: Chan): Promise<void> {
     if (!this.#host.epoch) return; // the first session loads everything
     await chan.loading.run(async () => {
+      chan.error = undefined;
       try {
         while (await this.#step(chan));
       } catch (error) {
-        if ((error as { code?: string }).code === "not_found") this.#host.remove(chan);
+        const { name, code, message, rule, retryAfterMs } = error as Failure;
+        if (rule === "give up") chan.error = { name, code, message, rule, retryAfterMs };
+        if (code === "not_found") this.#host.remove(chan);
       }
       this.#host.touch(chan);
     });

@@ -7,7 +7,7 @@
  */
 
 import type { SendOptions, SendOutcome, ThrongError } from "../api.js";
-import { checkId, checkIds, checkNumber, checkType, demand } from "../base/arguments.js";
+import { checkId, checkIds, checkNumber, checkSendOptions, checkType, demand } from "../base/arguments.js";
 import { closed, failure, thrown } from "../base/errors.js";
 import type { Attachment } from "../client/attachments.js";
 import { type Call, ChannelView, type ClientView, Source } from "../client/client.js";
@@ -86,7 +86,7 @@ export class Files extends Source<readonly Entry[]> implements FileOutbox {
       first && isTogether && chosen.length === keys.length,
       "those of unsent files with one destination",
     );
-    const { replyTo, mentions = [] } = checkType(options, "options", "object");
+    const { replyTo, mentions = [] } = checkSendOptions(options);
     checkNumber(replyTo ?? 0, "replyTo");
     if (mentions !== "everyone") checkIds(mentions, "mentions");
     const message = { key: newKey(), caption: checkType(caption, "caption", "string"), options };

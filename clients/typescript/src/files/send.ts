@@ -1,7 +1,7 @@
 /** Writes files into messages. */
 
 import type { Channel, SendOptions, SendOutcome } from "../api.js";
-import { checkNumber, checkType, demand } from "../base/arguments.js";
+import { checkNumber, checkSendOptions, demand } from "../base/arguments.js";
 import { FILES, FILES_MAX, Field, ID_BYTES, WAVEFORM_MAX } from "../client/attachment-format.js";
 import type { Attachment } from "../client/attachments.js";
 import { encodeText, fromHex, varints, Writer } from "../wire/bytes.js";
@@ -20,12 +20,7 @@ export async function sendFiles(
   options: SendOptions = {},
 ): Promise<readonly SendOutcome[]> {
   demand(files, "files", Array.isArray(files) && files.length, "an array with at least one file");
-  const {
-    thread,
-    alsoInChat,
-    mentions = [],
-    attributes = new Map<number, Uint8Array>(),
-  } = checkType(options, "options", "object");
+  const { thread, alsoInChat, mentions = [], attributes = new Map<number, Uint8Array>() } = checkSendOptions(options);
   const room = [...attributes.values()].reduce((left, { length }) => left - length - 6, ROOM - 4 * mentions.length);
   const messages: Uint8Array[][] = [];
   for (const file of files) {

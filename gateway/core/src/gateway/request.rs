@@ -80,7 +80,8 @@ impl Gateway {
             return self.send_refusal(now, key, scope, Cause::Attributes.into());
         }
         // The router checks this as well; checking here saves a round trip.
-        if let Err(cause) = Action::read_in(&publish.channel, publish.kind, publish.attributes, publish.body) {
+        if let Err(cause) = Action::read_in(&publish.channel, publish.kind, publish.attributes, publish.body)
+        {
             return self.send_refusal(now, key, scope, cause.into());
         }
         self.ask(now, key, Purpose::Publish, publish.into());

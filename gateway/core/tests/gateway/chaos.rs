@@ -315,7 +315,13 @@ impl Chaos {
     fn answer(&mut self, node: usize, request: &Request) -> Result<Answer, Refusal> {
         if self.leader != Some(node) {
             let leader = self.leader.map(node_id);
-            return Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 0, leader, limit: None, cause: None });
+            return Err(Refusal {
+                code: Code::UNAVAILABLE,
+                retry_after_ms: 0,
+                leader,
+                limit: None,
+                cause: None,
+            });
         }
         let Op::Subscribe(Subscribe { channel, .. }) = &request.op else {
             return Ok(Answer::Registered(Registered { user_seq: UserSeq(0), hides_reads: false }));

@@ -142,7 +142,13 @@ fn a_registration_that_outlives_its_session_is_removed() {
     world.reply(
         NODE,
         id,
-        Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 0, leader: Some(OTHER), limit: None, cause: None }),
+        Err(Refusal {
+            code: Code::UNAVAILABLE,
+            retry_after_ms: 0,
+            leader: Some(OTHER),
+            limit: None,
+            cause: None,
+        }),
     );
     let id = registration(&mut world);
     world.disconnect(key);

@@ -102,7 +102,7 @@ impl AccountArgs {
 fn list(node: &ClusterOpsArgs, after: Option<String>, limit: u32) -> Result<(), Failure> {
     let mut last = after.unwrap_or_default().to_lowercase();
     let mut left = limit;
-    let mut page = get(node, &format!("people?from={}", encoded(&last)))?;
+    let mut page = get(node, &format!("people?cursor={}", encoded(&last)))?;
     outln!("{:<20} {:<32} {:<10} {:<8} DEVICES {:<9} DISPLAY NAME", "NAME", "ID", "CREATED", "STATE", "ROLE");
     loop {
         for person in items(&page["people"]) {
@@ -124,7 +124,7 @@ fn list(node: &ClusterOpsArgs, after: Option<String>, limit: u32) -> Result<(), 
             left -= 1;
         }
         let Some(next) = page["next"].as_str() else { return Ok(()) };
-        page = get(node, &format!("people?from={next}"))?;
+        page = get(node, &format!("people?cursor={next}"))?;
     }
 }
 
@@ -188,7 +188,7 @@ fn print_all(node: &ClusterOpsArgs, path: &str, list: &str, show: fn(&Value, &Va
     loop {
         items(&page[list]).iter().for_each(|item| show(item, &page["users"]));
         let Some(next) = page["next"].as_str() else { return Ok(()) };
-        page = get(node, &format!("{path}?from={next}"))?;
+        page = get(node, &format!("{path}?cursor={next}"))?;
     }
 }
 

@@ -165,7 +165,11 @@ impl Channel {
         }
         changed.mentions.extend(added.iter().map(|member| (self.head.next(), *member)));
         let fits = message.attributes.with_mentions(&changed.mentioned(None)).is_ok();
-        Ok(if fits && known.len() + added.len() <= MENTIONS_MAX { Ok(()) } else { Err(Cause::TooManyMentions) })
+        Ok(if fits && known.len() + added.len() <= MENTIONS_MAX {
+            Ok(())
+        } else {
+            Err(Cause::TooManyMentions)
+        })
     }
 
     /// Checks the events that a message names, and adds it to its thread (SPEC W-ATT-5, W-THR-1).

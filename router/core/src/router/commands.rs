@@ -12,7 +12,7 @@ use throng_wire::limits::{
     ATTRIBUTES_MAX, CREATE_MEMBERS_MAX, LOG_OUT_DEVICES_MAX, ONLINE_USERS_MAX, PUSH_ADDRESS_MAX,
     SIGNAL_TO_ALL_BODY_MAX, WATCHED_USERS_MAX,
 };
-use throng_wire::link::{Op, Refusal, Request};
+use throng_wire::link::{Op, Request};
 use throng_wire::{Action, AttributesRef, Setting, varint};
 
 use super::Router;

@@ -81,7 +81,7 @@ impl Outputs {
     }
 
     /// Refuses a request.
-    pub(super) fn refuse(&mut self, link: &Link, id: u64, code: Cause, retry_after_ms: u32) {
+    pub(super) fn refuse(&mut self, link: &Link, id: u64, cause: Cause, retry_after_ms: u32) {
         self.reply(link, id, Err(Refusal { retry_after_ms, ..cause.into() }));
     }
 

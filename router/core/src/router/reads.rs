@@ -239,8 +239,7 @@ impl<S: StateRead> Router<S> {
         match self.machines.end_attempt(served)? {
             Ok(result) => {
                 self.pages.end(&result, since);
-                let refusal = |cause| Refusal::new(cause, 0);
-                self.outputs.reply(&link, request.id, result.map_err(refusal));
+                self.outputs.reply(&link, request.id, result.map_err(Refusal::from));
             }
             Err(misses) => self.load_for(reading, self.answering(shard), misses),
         }
@@ -285,9 +284,7 @@ impl<S: StateRead> Router<S> {
                 let (more, mentions) = self.machines.read_mentions(tenant, user, list.before, limit)?;
                 Ok(Ok(MentionsPage { more, mentions }.into()))
             }
-            Op::CheckToken(token) if self.is_revoked(request, token.issued_s)? => {
-                Ok(Err(Cause::LoggedOut))
-            }
+            Op::CheckToken(token) if self.is_revoked(request, token.issued_s)? => Ok(Err(Cause::LoggedOut)),
             Op::CheckToken(_) => Ok(Ok(Done.into())),
             _ => self.serve_keys(shard, request),
         }

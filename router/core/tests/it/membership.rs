@@ -2,6 +2,7 @@
 
 use throng_router_core::Outcome;
 use throng_router_core::limits::GROUP_MEMBERS_DEFAULT;
+use throng_wire::cause::Cause;
 use throng_wire::code::Code;
 use throng_wire::event::{EventKind, Membership, Standing};
 use throng_wire::frame::{ChannelClass, MemberList, Role};
@@ -205,7 +206,7 @@ fn a_removed_member_reads_nothing_after_the_removal() {
         .machines
         .read_members(&channel(1), Tenant(0), &user(2), (MemberNo(0), MemberList::Present), 10, ServerTs(0))
         .expect("readable");
-    assert_eq!(members, Err(Code::NOT_FOUND));
+    assert_eq!(members, Err(Cause::NotMember));
     // The disk does not reveal more than memory either.
     replica.flush();
     replica.crash_and_replay();
@@ -231,7 +232,7 @@ fn users_who_are_not_members_get_the_answer_for_unknown_channels() {
                 5,
                 ServerTs(0)
             ),
-            Ok(Err(Code::NOT_FOUND))
+            Ok(Err(Cause::NotMember))
         );
     }
 }

@@ -503,8 +503,13 @@ fn a_follower_names_the_leader_of_the_shard() {
     world.pass_ms(200);
     let follower = (1..=3).find(|id| *id != leader).expect("three nodes");
     let id = world.ask(follower, user(1), publish(channel(1), 1, "x"));
-    let refusal =
-        Refusal { code: Code::UNAVAILABLE, retry_after_ms: 0, leader: Some(NodeId(leader)), limit: None, cause: None };
+    let refusal = Refusal {
+        code: Code::UNAVAILABLE,
+        retry_after_ms: 0,
+        leader: Some(NodeId(leader)),
+        limit: None,
+        cause: None,
+    };
     world.run();
     assert_eq!(world.reply(follower, id), Some(Err(refusal)));
     let told = world.node(follower).heard.iter().rev().find_map(|(_, message)| match message {

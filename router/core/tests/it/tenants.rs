@@ -1,6 +1,7 @@
 //! Users and channels of different tenants are isolated from each other.
 
 use throng_router_core::entry::{Change, Command, Create, Publish};
+use throng_wire::cause::Cause;
 use throng_wire::code::Code;
 use throng_wire::frame::{ChannelClass, MemberList, Register, Registered, Synced};
 use throng_wire::ids::*;
@@ -50,7 +51,7 @@ fn a_channel_of_another_tenant_looks_like_one_that_does_not_exist() {
                 9,
                 ServerTs(0)
             ),
-            Ok(Err(Code::NOT_FOUND))
+            Ok(Err(Cause::NotMember))
         );
     }
     // An id that is taken is taken in all tenants.

@@ -12,6 +12,7 @@
 //! | `finding.rs` | which people and groups a part of a name finds |
 //! | `invitations.rs` | what the code of an invitation link says |
 //! | `scopes.rs` | which requests bots and backends may make |
+//! | `form.rs` | which fields a form has |
 //! | `slack/` | which message the payload of an incoming webhook becomes |
 //! | `sends.rs` | under which device and number a message is sent |
 //! | `polls/` | what a poll returns, given its cursors and the state of its session |
@@ -23,6 +24,7 @@ mod bearer;
 pub mod discovery;
 mod fair_queue;
 pub mod finding;
+pub mod form;
 mod guesses;
 mod invitations;
 pub mod limits;

@@ -129,3 +129,6 @@ pub const SHORT_QUEUE_MAX: usize = 16;
 
 /// Length of the message of an incoming webhook, in bytes. That is about five screens.
 pub const POSTED_TEXT_BYTES_MAX: usize = 16 * 1024;
+
+/// Fields of a form. Programs send one, or a few that are ignored.
+pub const FORM_FIELDS_MAX: usize = 16;

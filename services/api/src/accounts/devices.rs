@@ -47,8 +47,8 @@ pub(crate) struct Devices {
 /// List your devices
 #[utoipa::path(get, path = "/v1/me/devices", tag = "accounts", responses(
     (status = 200, description = "Your devices, the most recently used first.", body = Devices),
-), security(("access_token" = [])))]
-pub(crate) async fn list(
+))]
+pub(crate) async fn list_devices(
     State(app): State<Arc<App>>,
     Verified(bearer): Verified,
 ) -> Result<Json<Devices>, Problem> {
@@ -64,6 +64,7 @@ pub(crate) async fn list(
 
 /// Proof that the request comes from the owner of the account, and not only from someone with a token.
 #[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct Confirmation {
     /// Your password. An account of the OpenID provider needs a login from the last ten minutes instead.
     #[serde(default)]
@@ -79,10 +80,8 @@ pub(crate) struct Confirmation {
     (status = 404, description = "You are not logged in on this device.", body = Problem),
     (status = 429, description = "Too many attempts.", body = Problem),
     (status = 503, description = "The logout is not confirmed yet. Repeat the request.", body = Problem),
-), params(
-    ("device" = String, Path, description = "Id of the device."),
-), request_body = Confirmation, security(("access_token" = [])))]
-pub(crate) async fn log_out(
+), request_body = Confirmation)]
+pub(crate) async fn log_out_device(
     State(app): State<Arc<App>>,
     Client(client): Client,
     Verified(bearer): Verified,
@@ -107,7 +106,7 @@ pub(crate) async fn log_out(
     (status = 401, description = "The access token is invalid, or the password is wrong.", body = Problem),
     (status = 403, description = "The user must first prove to the issuer of the token who they are.", body = Problem),
     (status = 429, description = "Too many attempts.", body = Problem),
-), request_body = Confirmation, security(("access_token" = [])))]
+), request_body = Confirmation)]
 pub(crate) async fn permit_key(
     Caller { app, bearer }: Caller,
     Client(client): Client,

@@ -154,7 +154,7 @@ pub(crate) struct LinkOffer {
 #[utoipa::path(post, path = "/v1/links/inspect", tag = "accounts", responses(
     (status = 200, description = "The link is valid, and stays so.", body = LinkOffer),
     (status = 410, description = "It was used or withdrawn, or has expired.", body = Problem),
-), request_body = LinkCode)]
+), request_body = LinkCode, security(()))]
 pub(crate) async fn inspect_link(
     State(app): State<Arc<App>>,
     Client(client): Client,

@@ -32,6 +32,7 @@ use crate::random::{random, random_hex};
 
 /// A new account.
 #[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct NewAccount {
     /// 3 to 32 letters, digits, hyphens, underscores and single dots, which do not end it. Upper and lower case are the same.
     #[schema(example = "bob")]
@@ -53,6 +54,7 @@ pub(crate) struct NewAccount {
 
 /// The credentials of an account.
 #[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct Credentials {
     #[schema(example = "bob")]
     name: String,
@@ -69,6 +71,7 @@ pub(crate) struct Credentials {
 
 /// A refresh token.
 #[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct Refresh {
     refresh_token: String,
     /// 16 to 64 random characters. Store them before you send the request, and send the same ones until you get an
@@ -113,7 +116,7 @@ pub(crate) struct Login {
     (status = 409, description = "The name is taken.", body = Problem),
     (status = 422, description = "The name, password or display name is not allowed.", body = Problem),
     (status = 429, description = "Too many attempts from this address.", body = Problem),
-), request_body = NewAccount)]
+), request_body = NewAccount, security(()))]
 pub(crate) async fn sign_up(
     State(app): State<Arc<App>>,
     Client(client): Client,
@@ -183,7 +186,7 @@ pub(crate) async fn new_account(
     (status = 200, description = "This device is logged in.", body = Login),
     (status = 401, description = "The name or the password is wrong, or a second factor is needed.", body = Problem),
     (status = 429, description = "Too many attempts from this address or for this name.", body = Problem),
-), request_body = Credentials)]
+), request_body = Credentials, security(()))]
 pub(crate) async fn log_in(
     State(app): State<Arc<App>>,
     Client(client): Client,
@@ -214,6 +217,7 @@ pub(crate) async fn log_in(
 
 /// A change of the password.
 #[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct PasswordChange {
     /// The present password.
     password: String,
@@ -233,7 +237,7 @@ pub(crate) struct PasswordChange {
     (status = 401, description = "The access token is invalid, or the present password is wrong.", body = Problem),
     (status = 422, description = "The new password is not allowed.", body = Problem),
     (status = 429, description = "Too many attempts from this device.", body = Problem),
-), request_body = PasswordChange, security(("access_token" = [])))]
+), request_body = PasswordChange)]
 pub(crate) async fn change_password(
     State(app): State<Arc<App>>,
     Client(client): Client,
@@ -292,7 +296,7 @@ pub(crate) struct PasswordReset {
     (status = 401, description = "A second factor is needed. The link stays valid.", body = Problem),
     (status = 410, description = "The link was used or replaced, or has expired.", body = Problem),
     (status = 422, description = "The password is not allowed. The link stays valid.", body = Problem),
-), request_body = PasswordReset)]
+), request_body = PasswordReset, security(()))]
 pub(crate) async fn reset_password(
     State(app): State<Arc<App>>,
     Client(client): Client,
@@ -453,8 +457,8 @@ async fn tokens(app: &App, locality: &Locality, subject: &str, device: DeviceId,
     (status = 200, description = "New tokens.", body = Tokens),
     (status = 401, description = "The login has ended. Log in again.", body = Problem),
     (status = 422, description = "The request id is too short or too long.", body = Problem),
-), request_body = Refresh)]
-pub(crate) async fn refresh(
+), request_body = Refresh, security(()))]
+pub(crate) async fn refresh_tokens(
     State(app): State<Arc<App>>,
     locality: Locality,
     Json(Refresh { refresh_token, request_id }): Json<Refresh>,
@@ -504,7 +508,7 @@ pub(crate) async fn refresh(
 #[utoipa::path(post, path = "/v1/logout", tag = "accounts", responses(
     (status = 204, description = "The login has ended, now or earlier."),
     (status = 503, description = "The logout is not confirmed yet. Repeat the request.", body = Problem),
-), security(("access_token" = [])))]
+))]
 pub(crate) async fn log_out(
     State(app): State<Arc<App>>,
     Client(client): Client,

@@ -37,8 +37,8 @@ pub(crate) struct Entrance {
 /// Ask how people sign up and log in here
 #[utoipa::path(get, path = "/v1/login", tag = "accounts", responses(
     (status = 200, description = "The ways in.", body = Entrance),
-))]
-pub(crate) async fn entrance(State(app): State<Arc<App>>) -> Result<Json<Entrance>, Problem> {
+), security(()))]
+pub(crate) async fn show_entrance(State(app): State<Arc<App>>) -> Result<Json<Entrance>, Problem> {
     Ok(Json(Entrance {
         sign_up: app.sign_up().await?,
         passwords: !app.policy.refuses_passwords,
@@ -55,10 +55,14 @@ pub(crate) struct OidcStart {
     flow: String,
 }
 
-#[derive(Deserialize)]
+#[derive(Deserialize, utoipa::IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
 pub(crate) struct Wishes {
+    /// Have the provider ask for credentials again.
     #[serde(default)]
     fresh: bool,
+    /// The address of your own app.
     redirect_uri: Option<String>,
 }
 
@@ -68,10 +72,7 @@ pub(crate) struct Wishes {
     (status = 403, description = "The server does not list the `redirect_uri`.", body = Problem),
     (status = 422, description = "The server has no provider.", body = Problem),
     (status = 503, description = "The provider is down.", body = Problem),
-), params(
-    ("fresh" = Option<bool>, Query, description = "Have the provider ask for credentials again."),
-    ("redirect_uri" = Option<String>, Query, description = "The address of your own app."),
-))]
+), params(Wishes), security(()))]
 pub(crate) async fn start_oidc(
     Query(Wishes { fresh, redirect_uri }): Query<Wishes>,
     State(app): State<Arc<App>>,
@@ -106,7 +107,7 @@ pub(crate) struct OidcReturn {
     (status = 409, description = "The link is for one account, and the person already has another.", body = Problem),
     (status = 410, description = "The invitation has ended.", body = Problem),
     (status = 503, description = "The provider is down.", body = Problem),
-), request_body = OidcReturn)]
+), request_body = OidcReturn, security(()))]
 pub(crate) async fn complete_oidc(
     State(app): State<Arc<App>>,
     Client(client): Client,
@@ -146,7 +147,7 @@ pub(crate) async fn complete_oidc(
     (status = 204, description = "The login is confirmed."),
     (status = 403, description = "The proof is not valid, or is that of another person.", body = Problem),
     (status = 503, description = "The provider is down.", body = Problem),
-), request_body = OidcReturn, security(("access_token" = [])))]
+), request_body = OidcReturn)]
 pub(crate) async fn confirm_oidc(
     State(app): State<Arc<App>>,
     Client(client): Client,

@@ -208,7 +208,7 @@ async fn state_of(app: &App, user: UserId) -> Result<FactorState, Problem> {
 /// Ask whether you have a second factor
 #[utoipa::path(get, path = "/v1/me/second-factor", tag = "accounts", responses(
     (status = 200, description = "Its state.", body = FactorState),
-), security(("access_token" = [])))]
+))]
 pub(crate) async fn show_factor(
     State(app): State<Arc<App>>,
     Verified(bearer): Verified,
@@ -234,7 +234,7 @@ pub(crate) struct FactorChange {
     (status = 401, description = "The access token is invalid, or the password or `otp` is wrong.", body = Problem),
     (status = 403, description = "The server requires a second factor of you.", body = Problem),
     (status = 422, description = "`otp_setup` is wrong, or the account logs in through the provider.", body = Problem),
-), request_body = FactorChange, security(("access_token" = [])))]
+), request_body = FactorChange)]
 pub(crate) async fn change_factor(
     State(app): State<Arc<App>>,
     Client(client): Client,

@@ -14,8 +14,8 @@ use crate::app::App;
 /// signs, and an old one until its tokens have expired.
 #[utoipa::path(get, path = "/.well-known/jwks.json", tag = "accounts", responses(
     (status = 200, description = "A JSON Web Key Set (RFC 7517).", body = Object),
-))]
-pub(crate) async fn list(State(app): State<Arc<App>>) -> impl IntoResponse {
+), security(()))]
+pub(crate) async fn list_token_keys(State(app): State<Arc<App>>) -> impl IntoResponse {
     // `throng rotate-key` gives a new key ten minutes before it signs.
     ([(CACHE_CONTROL, "public, max-age=300")], axum::Json(app.host.public_keys()))
 }

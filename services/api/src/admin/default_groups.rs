@@ -51,7 +51,7 @@ async fn summarize(app: &App, channel: ChannelId, inviter: UserId) -> Result<Sum
 /// List the groups that new accounts join
 #[utoipa::path(get, path = "/v1/admin/default-groups", tag = "administration", responses(
     (status = 200, description = "The groups.", body = DefaultGroups),
-), security(("access_token" = [])))]
+))]
 pub(super) async fn list_default_groups(Admin(admin): Admin) -> Result<Json<DefaultGroups>, Problem> {
     let app = &admin.app;
     let describe = |DefaultGroup { channel, inviter, has_admin }| async move {
@@ -77,8 +77,7 @@ pub(super) async fn list_default_groups(Admin(admin): Admin) -> Result<Json<Defa
     (status = 204, description = "It is a default group."),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
     (status = 422, description = "The channel is direct or encrypted, or there are 20 default groups.", body = Problem),
-), params(("channel" = String, Path, description = "Id of the channel.")), request_body = NewDefaultGroup,
-security(("access_token" = [])))]
+), request_body = NewDefaultGroup)]
 pub(super) async fn add_default_group(
     Admin(admin): Admin,
     Path(channel): Path<String>,
@@ -104,7 +103,7 @@ pub(super) async fn add_default_group(
 /// Stop new accounts from joining a group
 #[utoipa::path(delete, path = "/v1/admin/default-groups/{channel}", tag = "administration", responses(
     (status = 204, description = "It is not a default group (any more). Those who have joined stay."),
-), params(("channel" = String, Path, description = "Id of the channel.")), security(("access_token" = [])))]
+))]
 pub(super) async fn remove_default_group(
     Admin(admin): Admin,
     Path(channel): Path<String>,

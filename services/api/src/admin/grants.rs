@@ -8,7 +8,7 @@ use throng_database::{ACCOUNTS_TENANT, GrantRow};
 use throng_wire::{Code, Tenant};
 use utoipa::ToSchema;
 
-use super::{Admin, cursor};
+use super::{Admin, checked_ascii};
 use crate::app::extract::Json;
 use crate::limits::{GRANTS_MAX, SUBJECT_BYTES_MAX};
 use crate::problem::Problem;
@@ -49,7 +49,7 @@ pub(super) struct GrantChange {
 /// List the bots and backends with larger allowances
 #[utoipa::path(get, path = "/v1/admin/grants", tag = "administration", responses(
     (status = 200, description = "The grants.", body = Grants),
-), security(("access_token" = [])))]
+))]
 pub(super) async fn list_grants(Admin(admin): Admin) -> Result<Json<Grants>, Problem> {
     let mut rows = admin.app.store().await?.grants().await?;
     rows.retain(|row| row.tenant == ACCOUNTS_TENANT || admin.login.is_none());
@@ -69,7 +69,7 @@ pub(super) async fn list_grants(Admin(admin): Admin) -> Result<Json<Grants>, Pro
     (status = 204, description = "The grant is stored."),
     (status = 404, description = "No account has this name.", body = Problem),
     (status = 422, description = "There are too many grants.", body = Problem),
-), request_body = GrantChange, security(("access_token" = [])))]
+), request_body = GrantChange)]
 pub(super) async fn set_grant(
     Admin(admin): Admin,
     Json(GrantChange { to, tenant, factor, password }): Json<GrantChange>,
@@ -77,8 +77,8 @@ pub(super) async fn set_grant(
     let app = &admin.app;
     let tenant = Tenant(tenant);
     admin.require(tenant == ACCOUNTS_TENANT, "Only the operator gives grants in other tenants.")?;
-    let service =
-        cursor(to.strip_prefix("service:"))?.filter(|name| (1..=SUBJECT_BYTES_MAX).contains(&name.len()));
+    let service = checked_ascii(to.strip_prefix("service:"))?
+        .filter(|name| (1..=SUBJECT_BYTES_MAX).contains(&name.len()));
     let user = match service.map_or_else(|| app.user_id(&to), |name| Ok(app.host.service_of(name))) {
         Err(_) if tenant == ACCOUNTS_TENANT => admin.find(&to).await?.person.user,
         user => user?,

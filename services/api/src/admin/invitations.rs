@@ -1,7 +1,5 @@
 //! Invitations to the server.
 
-use std::time::Duration;
-
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use throng_api_core::DisplayName;
@@ -12,7 +10,8 @@ use utoipa::ToSchema;
 use super::{Admin, word};
 use crate::accounts::links::SecretLink;
 use crate::app::extract::{Json, Path};
-use crate::limits::{INVITED_PEOPLE_MAX, SERVER_INVITATION_LIFE, SERVER_INVITATION_LIFE_MAX};
+use crate::channels::invitations::life_of;
+use crate::limits::INVITED_PEOPLE_MAX;
 use crate::problem::Problem;
 
 /// An invitation to make.
@@ -63,19 +62,19 @@ fn id_of(link: &Link) -> String {
     (status = 201, description = "The link.", body = SecretLink),
     (status = 409, description = "Sign-up is closed.", body = Problem),
     (status = 422, description = "A value is out of its range, or there are too many invitations.", body = Problem),
-), request_body = NewServerInvitation, security(("access_token" = [])))]
-pub(super) async fn invite(
+), request_body = NewServerInvitation)]
+pub(super) async fn invite_to_server(
     Admin(admin): Admin,
     Json(new): Json<NewServerInvitation>,
 ) -> Result<(StatusCode, Json<SecretLink>), Problem> {
-    let life = new.expires_in.map_or(SERVER_INVITATION_LIFE, |seconds| Duration::from_secs(seconds.into()));
+    let life = life_of(new.expires_in)?;
     let uses = new.uses.unwrap_or(1);
     let role = new.role;
-    if !(1..=INVITED_PEOPLE_MAX).contains(&uses) || life.is_zero() || life > SERVER_INVITATION_LIFE_MAX {
-        let sentence = format!(
-            "An invitation is for 1 to {INVITED_PEOPLE_MAX} people, and lasts from a second to a year."
-        );
-        return Err(Problem::new(Code::LIMIT, sentence));
+    if !(1..=INVITED_PEOPLE_MAX).contains(&uses) {
+        return Err(Problem::new(
+            Code::LIMIT,
+            format!("An invitation is for 1 to {INVITED_PEOPLE_MAX} people."),
+        ));
     }
     let note = new.note.map(|note| DisplayName::parse(&note).map(|it| it.as_str().to_owned())).transpose();
     let note = note
@@ -103,8 +102,8 @@ pub(super) async fn invite(
 /// List the invitations to the server
 #[utoipa::path(get, path = "/v1/admin/invitations", tag = "administration", responses(
     (status = 200, description = "The invitations, without their links.", body = ServerInvitations),
-), security(("access_token" = [])))]
-pub(super) async fn list_invitations(Admin(admin): Admin) -> Result<Json<ServerInvitations>, Problem> {
+))]
+pub(super) async fn list_server_invitations(Admin(admin): Admin) -> Result<Json<ServerInvitations>, Problem> {
     let sign_up = admin.app.sign_up().await?;
     let invitations = admin.app.store().await?.invitations().await?.into_iter().map(|link| {
         let Link { role, uses: used, uses_max: uses, expires_ms: expires, .. } = link;
@@ -117,8 +116,11 @@ pub(super) async fn list_invitations(Admin(admin): Admin) -> Result<Json<ServerI
 #[utoipa::path(delete, path = "/v1/admin/invitations/{invitation}", tag = "administration", responses(
     (status = 204, description = "Its link no longer works. Those who have used it stay."),
     (status = 404, description = "There is no such open invitation.", body = Problem),
-), params(("invitation" = String, Path, description = "Its `id`.")), security(("access_token" = [])))]
-pub(super) async fn withdraw(Admin(admin): Admin, Path(id): Path<String>) -> Result<StatusCode, Problem> {
+))]
+pub(super) async fn withdraw_server_invitation(
+    Admin(admin): Admin,
+    Path(id): Path<String>,
+) -> Result<StatusCode, Problem> {
     let store = admin.app.store().await?;
     let link = store.invitations().await?.into_iter().find(|link| id_of(link) == id);
     let link = link.ok_or_else(|| Problem::new(Code::NOT_FOUND, "There is no such open invitation."))?;

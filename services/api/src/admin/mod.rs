@@ -40,15 +40,15 @@ pub(crate) fn routes() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(people::make_provider_link))
         .routes(routes!(people::export_person))
         .routes(routes!(people::erase_person))
-        .routes(routes!(invitations::list_invitations, invitations::invite))
-        .routes(routes!(invitations::withdraw))
+        .routes(routes!(invitations::list_server_invitations, invitations::invite_to_server))
+        .routes(routes!(invitations::withdraw_server_invitation))
         .routes(routes!(default_groups::list_default_groups))
         .routes(routes!(default_groups::add_default_group, default_groups::remove_default_group))
-        .routes(routes!(reports::report))
+        .routes(routes!(reports::file_report))
         .routes(routes!(reports::list_reports))
-        .routes(routes!(reports::reported_files))
+        .routes(routes!(reports::list_reported_files))
         .routes(routes!(reports::close_report))
-        .routes(routes!(retention::list_rules, retention::set_rule))
+        .routes(routes!(retention::list_retention_rules, retention::set_retention_rule))
         .routes(routes!(grants::list_grants, grants::set_grant))
         .routes(routes!(server::set_sign_up))
         .routes(routes!(server::show_storage))
@@ -170,14 +170,16 @@ impl Staff {
     }
 }
 
-#[derive(Deserialize)]
+#[derive(Deserialize, utoipa::IntoParams)]
 #[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
 struct Position {
-    from: Option<String>,
+    /// The `next` of the previous page.
+    cursor: Option<String>,
 }
 
 /// Checks a text that goes to the database. PostgreSQL fails on a NUL.
-fn cursor(text: Option<&str>) -> Result<Option<&str>, Problem> {
+fn checked_ascii(text: Option<&str>) -> Result<Option<&str>, Problem> {
     match text.is_none_or(|text| text.bytes().all(|byte| byte.is_ascii_graphic())) {
         true => Ok(text),
         false => Err(Problem::new(Code::PROTOCOL, "Ids and names have only visible ASCII characters.")),

@@ -9,7 +9,7 @@ use throng_database::{ACCOUNTS_TENANT, ChannelState, Link, Listed, Purpose, Serv
 use throng_wire::{ChannelId, Code};
 use utoipa::ToSchema;
 
-use super::{Admin, Staff, cursor, surplus, word};
+use super::{Admin, Staff, checked_ascii, surplus, word};
 use crate::accounts::devices::Confirmation;
 use crate::accounts::links::SecretLink;
 use crate::accounts::oidc::provider;
@@ -25,8 +25,7 @@ use crate::problem::Problem;
 pub(super) struct ManagedPerson {
     profile: Profile,
     role: ServerRole,
-    /// `enabled`, `disabled`, `erasing` or `erased`.
-    state: &'static str,
+    state: AccountState,
     created: u64,
     /// When one of its devices last got tokens; 0 if it has none.
     active: u64,
@@ -43,13 +42,23 @@ pub(super) struct ManagedPerson {
     held: Vec<String>,
 }
 
+/// Whether an account can be used.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+enum AccountState {
+    Enabled,
+    Disabled,
+    Erasing,
+    Erased,
+}
+
 impl From<Listed> for ManagedPerson {
     fn from(listed: Listed) -> Self {
         let state = match listed.erasure {
-            Some(true) => "erased",
-            Some(false) => "erasing",
-            None if listed.is_disabled => "disabled",
-            None => "enabled",
+            Some(true) => AccountState::Erased,
+            Some(false) => AccountState::Erasing,
+            None if listed.is_disabled => AccountState::Disabled,
+            None => AccountState::Enabled,
         };
         let Listed { role, created_ms: created, active_ms: active, devices, .. } = listed;
         Self {
@@ -70,32 +79,33 @@ impl From<Listed> for ManagedPerson {
 #[derive(Serialize, ToSchema)]
 pub(super) struct ManagedPeople {
     people: Vec<ManagedPerson>,
-    /// The `from` of the next page, if there is one.
+    /// The `cursor` of the next page, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     next: Option<String>,
 }
 
-#[derive(Deserialize)]
+#[derive(Deserialize, utoipa::IntoParams)]
 #[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
 pub(super) struct Wanted {
-    from: Option<String>,
+    /// The `next` of the previous page.
+    cursor: Option<String>,
+    /// Only those whose name begins so, and those that `/v1/users` finds.
     q: Option<String>,
 }
 
 /// List accounts
 #[utoipa::path(get, path = "/v1/admin/people", tag = "administration", responses(
     (status = 200, description = "Up to 100 accounts.", body = ManagedPeople),
-), params(
-    ("from" = Option<String>, Query, description = "Begin with this name."),
-    ("q" = Option<String>, Query, description = "Only those whose name begins so, and those that `/v1/users` finds."),
-), security(("access_token" = [])))]
+), params(Wanted))]
 pub(super) async fn list_people(
     staff: Staff,
     Query(wanted): Query<Wanted>,
 ) -> Result<Json<ManagedPeople>, Problem> {
     let store = staff.app.store().await?;
     let prefix = wanted.q.as_ref().map(|text| text.trim().trim_start_matches('@').to_ascii_lowercase());
-    let from = cursor(prefix.as_deref()).unwrap_or_default().or(cursor(wanted.from.as_deref())?);
+    let from =
+        checked_ascii(prefix.as_deref()).unwrap_or_default().or(checked_ascii(wanted.cursor.as_deref())?);
     let mut found = store.list(from.unwrap_or_default(), ADMIN_PAGE + 1).await?;
     let next = surplus(&mut found).filter(|_| prefix.is_none()).map(|it| it.person.name);
     if let Some(prefix) = prefix {
@@ -112,7 +122,7 @@ pub(super) async fn list_people(
 /// Get an account, and the result of its erasure
 #[utoipa::path(get, path = "/v1/admin/people/{person}", tag = "administration", responses(
     (status = 200, description = "The account.", body = ManagedPerson),
-), params(("person" = String, Path, description = "Id or name.")), security(("access_token" = [])))]
+))]
 pub(super) async fn show_person(
     staff: Staff,
     Path(person): Path<String>,
@@ -160,8 +170,7 @@ pub(super) struct PersonChange {
     (status = 204, description = "The account is changed."),
     (status = 403, description = "Your role does not allow it, or the account is your own.", body = Problem),
     (status = 409, description = "The name is taken.", body = Problem),
-), params(("person" = String, Path, description = "Id or name.")), request_body = PersonChange,
-security(("access_token" = [])))]
+), request_body = PersonChange)]
 pub(super) async fn change_person(
     staff: Staff,
     Path(person): Path<String>,
@@ -221,8 +230,7 @@ pub(super) async fn change_person(
     (status = 200, description = "The link.", body = SecretLink),
     (status = 403, description = "You are not an admin, or only the operator makes such links here.", body = Problem),
     (status = 422, description = "The account is disabled, or has no password.", body = Problem),
-), params(("person" = String, Path, description = "Id or name.")), request_body = Confirmation,
-security(("access_token" = [])))]
+), request_body = Confirmation)]
 pub(super) async fn make_reset_link(
     Admin(admin): Admin,
     Path(person): Path<String>,
@@ -257,8 +265,7 @@ pub(super) async fn make_reset_link(
     (status = 200, description = "The link.", body = SecretLink),
     (status = 403, description = "You are not an admin, or only the operator makes this link.", body = Problem),
     (status = 422, description = "The account is disabled or a bot, or the server has no provider.", body = Problem),
-), params(("person" = String, Path, description = "Id or name.")), request_body = Confirmation,
-security(("access_token" = [])))]
+), request_body = Confirmation)]
 pub(super) async fn make_provider_link(
     Admin(admin): Admin,
     Path(person): Path<String>,
@@ -293,7 +300,7 @@ pub(super) async fn make_provider_link(
 /// the operator.
 #[utoipa::path(post, path = "/v1/admin/people/{person}/export", tag = "administration", responses(
     (status = 200, description = "Where to download a ZIP archive: once, within five minutes.", body = SecretLink),
-), params(("person" = String, Path, description = "Id or name.")), security(("access_token" = [])))]
+))]
 pub(super) async fn export_person(
     Admin(admin): Admin,
     Path(person): Path<String>,
@@ -317,8 +324,7 @@ pub(super) async fn export_person(
 #[utoipa::path(post, path = "/v1/admin/people/{person}/erase", tag = "administration", responses(
     (status = 202, description = "The erasure has begun. Ask for the result by the id.", body = ManagedPerson),
     (status = 403, description = "Your role does not allow it, or the account is your own.", body = Problem),
-), params(("person" = String, Path, description = "Id or name.")), request_body = Confirmation,
-security(("access_token" = [])))]
+), request_body = Confirmation)]
 pub(super) async fn erase_person(
     staff: Staff,
     Path(person): Path<String>,

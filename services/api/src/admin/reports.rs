@@ -13,7 +13,7 @@ use throng_wire::frame::{EraseMessages, FindSent};
 use throng_wire::{ChannelId, Code, ContentState, EventKind, Seq, UserId};
 use utoipa::ToSchema;
 
-use super::{Position, Staff, cursor, surplus, word};
+use super::{Position, Staff, checked_ascii, surplus, word};
 use crate::app::caller::Caller;
 use crate::app::counters::Change;
 use crate::app::extract::{Client, Json, Path, Query, id};
@@ -93,7 +93,7 @@ pub(super) struct Reports {
     reports: Vec<Report>,
     /// The people whom they name.
     users: Vec<Profile>,
-    /// The `from` of the next page, if there is one.
+    /// The `cursor` of the next page, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     next: Option<String>,
 }
@@ -113,8 +113,8 @@ struct Filed {
     (status = 204, description = "The report is in the queue."),
     (status = 404, description = "There is no such account, or you cannot read such a message of it.", body = Problem),
     (status = 422, description = "The report is too long, or you have 20 open ones.", body = Problem),
-), request_body = NewReport, security(("access_token" = [])))]
-pub(super) async fn report(
+), request_body = NewReport)]
+pub(super) async fn file_report(
     caller: Caller,
     Client(client): Client,
     Json(new): Json<NewReport>,
@@ -199,8 +199,12 @@ async fn copy(
 impl Staff {
     /// No one handles the reports about themselves and their programs.
     async fn reports(&self, from: Option<&str>, limit: u32) -> Result<Vec<(ReportRow, Stored)>, Problem> {
-        let rows =
-            self.app.store().await?.reports(cursor(from)?.unwrap_or_default(), self.user(), limit).await?;
+        let rows = self
+            .app
+            .store()
+            .await?
+            .reports(checked_ascii(from)?.unwrap_or_default(), self.user(), limit)
+            .await?;
         let read = |row: ReportRow| serde_json::from_str(&row.content).map(|stored| (row, stored));
         rows.into_iter()
             .map(read)
@@ -217,12 +221,12 @@ impl Staff {
 /// List the open reports
 #[utoipa::path(get, path = "/v1/admin/reports", tag = "administration", responses(
     (status = 200, description = "Up to 100 reports. Those about you and your bots are left out.", body = Reports),
-), params(("from" = Option<String>, Query, description = "`next` of the previous page.")), security(("access_token" = [])))]
+), params(Position))]
 pub(super) async fn list_reports(
     staff: Staff,
-    Query(Position { from }): Query<Position>,
+    Query(Position { cursor }): Query<Position>,
 ) -> Result<Json<Reports>, Problem> {
-    let mut rows = staff.reports(from.as_deref(), ADMIN_PAGE + 1).await?;
+    let mut rows = staff.reports(cursor.as_deref(), ADMIN_PAGE + 1).await?;
     let next = surplus(&mut rows).map(|(row, _)| row.id);
     let users = rows.iter().flat_map(|(row, _)| [row.user, row.reporter]).collect();
     let users = staff.profiles(users).await?;
@@ -243,11 +247,8 @@ pub(super) async fn list_reports(
 #[utoipa::path(get, path = "/v1/admin/reports/{report}/files/{seq}", tag = "administration", responses(
     (status = 200, description = "The URLs.", body = FileLinks),
     (status = 404, description = "The report has no such message, or it was deleted.", body = Problem),
-), params(
-    ("report" = String, Path, description = "Its `id`."),
-    ("seq" = u64, Path, description = "Number of the message."),
-), security(("access_token" = [])))]
-pub(super) async fn reported_files(
+))]
+pub(super) async fn list_reported_files(
     staff: Staff,
     Path((report, seq)): Path<(String, u64)>,
 ) -> Result<Json<FileLinks>, Problem> {
@@ -275,7 +276,7 @@ pub(super) struct Verdict {
     (status = 204, description = "The report and its copies are deleted."),
     (status = 403, description = "A legal hold keeps the messages, or only an admin can close it.", body = Problem),
     (status = 404, description = "There is no such open report.", body = Problem),
-), params(("report" = String, Path, description = "Its `id`.")), request_body = Verdict, security(("access_token" = [])))]
+), request_body = Verdict)]
 pub(super) async fn close_report(
     staff: Staff,
     Path(report): Path<String>,

@@ -35,7 +35,7 @@ struct RetentionRule {
 #[derive(Serialize, ToSchema)]
 pub(super) struct RetentionRules {
     rules: Vec<RetentionRule>,
-    /// `from` of the next page. Missing on the last one.
+    /// The `cursor` of the next page. Missing on the last one.
     #[serde(skip_serializing_if = "Option::is_none")]
     next: Option<String>,
 }
@@ -59,21 +59,19 @@ pub(super) struct RetentionChange {
 /// List the rules of retention
 #[utoipa::path(get, path = "/v1/admin/retention", tag = "administration", responses(
     (status = 200, description = "Up to 100 rules, without those in the configuration.", body = RetentionRules),
-), params(
-    ("from" = Option<String>, Query, description = "`next` of the previous page."),
-), security(("access_token" = [])))]
-pub(super) async fn list_rules(
+), params(Position))]
+pub(super) async fn list_retention_rules(
     Admin(admin): Admin,
-    Query(Position { from }): Query<Position>,
+    Query(Position { cursor }): Query<Position>,
 ) -> Result<Json<RetentionRules>, Problem> {
     let parse = |from: String| {
         let (tenant, channel) = from.split_once('.')?;
         Some((Tenant(tenant.parse().ok()?), channel.parse().ok()?))
     };
-    let (tenant, channel) = from
+    let (tenant, channel) = cursor
         .filter(|it| !it.is_empty())
         .map_or(Some((ACCOUNTS_TENANT, ChannelId::NIL)), parse)
-        .ok_or_else(|| Problem::new(Code::PROTOCOL, "`from` is not the `next` of a page."))?;
+        .ok_or_else(|| Problem::new(Code::PROTOCOL, "`cursor` is not the `next` of a page."))?;
     let mut rules = admin.app.store().await?.rules(tenant, channel).await?;
     rules.retain(|rule| admin.login.is_none() || rule.tenant == ACCOUNTS_TENANT);
     let next = surplus(&mut rules).map(|rule| format!("{}.{}", rule.tenant.0, rule.channel));
@@ -91,8 +89,8 @@ pub(super) async fn list_rules(
 #[utoipa::path(put, path = "/v1/admin/retention", tag = "administration", responses(
     (status = 204, description = "The rule is stored. The answer does not show whether the channel exists."),
     (status = 422, description = "The age is 0, or there are too many rules.", body = Problem),
-), request_body = RetentionChange, security(("access_token" = [])))]
-pub(super) async fn set_rule(
+), request_body = RetentionChange)]
+pub(super) async fn set_retention_rule(
     Admin(admin): Admin,
     Json(change): Json<RetentionChange>,
 ) -> Result<StatusCode, Problem> {

@@ -7,7 +7,7 @@ use throng_database::{ACCOUNTS_TENANT, LogRow, SignUp};
 use throng_wire::UserId;
 use utoipa::ToSchema;
 
-use super::{Admin, Position, cursor, surplus, word};
+use super::{Admin, Position, checked_ascii, surplus, word};
 use crate::app::extract::{Json, Query};
 use crate::people::Profile;
 use crate::problem::Problem;
@@ -25,7 +25,7 @@ pub(super) struct SignUpChange {
 /// Choose who may create an account
 #[utoipa::path(put, path = "/v1/admin/sign-up", tag = "administration", responses(
     (status = 204, description = "It applies on all servers, instead of their setting."),
-), request_body = SignUpChange, security(("access_token" = [])))]
+), request_body = SignUpChange)]
 pub(super) async fn set_sign_up(
     Admin(admin): Admin,
     Json(SignUpChange { sign_up, password }): Json<SignUpChange>,
@@ -50,7 +50,7 @@ pub(super) struct Storage {
 /// Ask how much the files of all accounts take
 #[utoipa::path(get, path = "/v1/admin/storage", tag = "administration", responses(
     (status = 200, description = "The size, and the limits of the configuration.", body = Storage),
-), security(("access_token" = [])))]
+))]
 pub(super) async fn show_storage(Admin(admin): Admin) -> Result<Json<Storage>, Problem> {
     let options = &admin.app.files()?.options;
     let used = admin.app.usage(Bearer::service(ACCOUNTS_TENANT)).await?;
@@ -83,7 +83,7 @@ pub(super) struct AuditLog {
     entries: Vec<AuditEntry>,
     /// The people whom they name.
     users: Vec<Profile>,
-    /// The `from` of the next page, if there is one.
+    /// The `cursor` of the next page, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     next: Option<String>,
 }
@@ -91,12 +91,12 @@ pub(super) struct AuditLog {
 /// Read what admins, moderators and the operator have done to accounts
 #[utoipa::path(get, path = "/v1/admin/log", tag = "administration", responses(
     (status = 200, description = "Up to 100 entries.", body = AuditLog),
-), params(("from" = Option<String>, Query, description = "`next` of the previous page.")), security(("access_token" = [])))]
+), params(Position))]
 pub(super) async fn read_log(
     Admin(admin): Admin,
-    Query(Position { from }): Query<Position>,
+    Query(Position { cursor }): Query<Position>,
 ) -> Result<Json<AuditLog>, Problem> {
-    let mut rows = admin.app.store().await?.logged(cursor(from.as_deref())?).await?;
+    let mut rows = admin.app.store().await?.logged(checked_ascii(cursor.as_deref())?).await?;
     let next = surplus(&mut rows).map(|row| row.id);
     let users = rows.iter().flat_map(|row| [row.actor, row.user]).collect();
     let users = admin.profiles(users).await?;

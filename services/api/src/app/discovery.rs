@@ -168,8 +168,11 @@ impl Gateway {
     }
 }
 
-#[derive(Deserialize)]
+#[derive(Deserialize, utoipa::IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
 struct Whereabouts {
+    /// The nearest region. An unknown one is ignored.
     region: Option<String>,
 }
 
@@ -237,9 +240,7 @@ impl App {
 /// answers to sign-up, login and refresh contain the same.
 #[utoipa::path(get, path = "/v1/discover", tag = "accounts", responses(
     (status = 200, description = "Where to connect.", body = Discovered),
-), params(
-    ("region" = Option<String>, Query, nullable = false, description = "The nearest region. An unknown one is ignored."),
-), security((), ("access_token" = [])))]
+), params(Whereabouts), security((), ("access_token" = [])))]
 pub(crate) async fn discover(
     State(app): State<Arc<App>>,
     locality: Locality,

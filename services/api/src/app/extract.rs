@@ -17,11 +17,12 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use throng_api_core::Bearer;
 use throng_wire::ids::ParseIdError;
-use throng_wire::{Code, UserId};
+use throng_wire::{Code, ServerTs, UserId};
+use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::app::connections::Slot;
-use crate::limits::{KEY_BYTES_MAX, MESSAGE_BYTES_MAX};
+use crate::limits::{KEY_BYTES_MAX, MESSAGE_BYTES_MAX, NEVER_MS, TIME_MS_MAX, TIME_MS_MIN};
 use crate::problem::Problem;
 
 /// How the key of a bot begins.
@@ -104,8 +105,35 @@ pub(crate) fn id<T: FromStr<Err = ParseIdError>>(text: &str) -> Result<T, Proble
     text.parse().map_err(|error: ParseIdError| Problem::new(Code::PROTOCOL, format!("{text:?}: {error}.")))
 }
 
+/// Checks a point in time that a client has given in the field `name`. 0 means none, and times from 2^48 - 1 on mean never.
+///
+/// # Errors
+/// LIMIT if it is in January 1970 or so, as seconds and durations are, or if it can only be in a finer unit.
+pub(crate) fn time(name: &str, unix_ms: u64) -> Result<ServerTs, Problem> {
+    let mistake = match unix_ms {
+        1..TIME_MS_MIN => "seconds, or a duration",
+        TIME_MS_MAX.. if unix_ms != NEVER_MS => "microseconds or nanoseconds",
+        _ => return Ok(ServerTs(unix_ms).min(ServerTs::MAX)),
+    };
+    let sentence =
+        format!("`{name}` is {unix_ms}, which looks like {mistake}. Give a time in Unix milliseconds.");
+    Err(Problem::new(Code::LIMIT, sentence))
+}
+
+/// Bytes of any kind.
+#[derive(ToSchema)]
+#[schema(value_type = String, format = Binary)]
+#[expect(dead_code, reason = "it describes bodies in the OpenAPI document")]
+pub(crate) struct Binary(Vec<u8>);
+
 /// The `Idempotency-Key` of a request, if it has one.
-pub(crate) struct Key(pub(crate) Option<String>);
+#[derive(utoipa::IntoParams)]
+#[into_params(parameter_in = Header, names("Idempotency-Key"))]
+pub(crate) struct Key(
+    /// Any text that is new for each request. Repeat it when you repeat the request, which then takes effect only once.
+    #[param(pattern = "^[!-~]([ -~]{0,253}[!-~])?$")]
+    pub(crate) Option<String>,
+);
 
 impl<S: Send + Sync> FromRequestParts<S> for Key {
     type Rejection = Problem;

@@ -7,7 +7,7 @@ use tokio::sync::{Semaphore, watch};
 
 use crate::app::options::MediaOptions;
 use crate::app::turns::Turns;
-use crate::limits::UPLOADS_MAX;
+use crate::limits::{BUFFERED_UPLOAD_BYTES_MAX, UPLOADS_MAX};
 
 pub(crate) struct Files {
     pub(crate) media: Media,
@@ -16,6 +16,8 @@ pub(crate) struct Files {
     /// The people who write to the store. Each finishes one upload at a time, so they take turns at the conversion of photos.
     pub(crate) writers: Turns,
     pub(crate) places: Arc<Semaphore>,
+    /// One permit for each byte that an upload holds in memory, because its size was not known.
+    pub(crate) buffered: Semaphore,
     /// Each request that waits for a place holds a receiver.
     pub(crate) waiting: watch::Sender<()>,
 }
@@ -25,6 +27,15 @@ impl Files {
         let media = Media::new(options.store.clone()).map_err(std::io::Error::other)?;
         let places = Arc::new(Semaphore::new(UPLOADS_MAX));
         let waiting = watch::Sender::new(());
-        Ok(Self { media, signer: Signer::new(secret), options, writers: Turns::default(), places, waiting })
+        let buffered = Semaphore::new(BUFFERED_UPLOAD_BYTES_MAX);
+        Ok(Self {
+            media,
+            signer: Signer::new(secret),
+            options,
+            writers: Turns::default(),
+            places,
+            buffered,
+            waiting,
+        })
     }
 }

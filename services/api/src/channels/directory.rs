@@ -49,8 +49,11 @@ pub(crate) struct Groups {
     groups: Vec<Group>,
 }
 
-#[derive(Deserialize)]
+#[derive(Deserialize, utoipa::IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
 pub(crate) struct Wanted {
+    /// A part of the name. Without it, you get the largest groups.
     #[serde(default)]
     q: String,
 }
@@ -60,10 +63,11 @@ pub(crate) struct Wanted {
 /// The directory has the open channels with a name and the setting `listed`. Changes may take some seconds to appear.
 #[utoipa::path(get, path = "/v1/directory", tag = "channels", responses(
     (status = 200, description = "The groups that were found.", body = Groups),
-), params(
-    ("q" = Option<String>, Query, description = "A part of the name. Without it, you get the largest groups."),
-), security(("access_token" = [])))]
-pub(crate) async fn find(caller: Caller, Query(wanted): Query<Wanted>) -> Result<Json<Groups>, Problem> {
+), params(Wanted))]
+pub(crate) async fn find_groups(
+    caller: Caller,
+    Query(wanted): Query<Wanted>,
+) -> Result<Json<Groups>, Problem> {
     let app = &caller.app;
     let tenant = caller.bearer.tenant;
     let query = finding::Query::new(&wanted.q);

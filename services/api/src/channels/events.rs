@@ -36,8 +36,7 @@ pub(crate) struct Event {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "00112233445566778899aabbccddeeff")]
     pub(super) sender_id: Option<String>,
-    /// `message`, `joined`, `left`, `edit`, `delete`, `reaction`, `settings`, `role`, `pin`, `call`, `accepted`, `closed`,
-    /// `commit`, `devices` or `relay`; `other` for kinds that this server does not know.
+    /// `other` stands for kinds that this server does not know.
     #[schema(example = "message")]
     kind: &'static str,
     /// The content, if it is a text.
@@ -83,12 +82,12 @@ pub(crate) struct Event {
     /// True if the message has caused no push notification. Otherwise it is missing.
     #[serde(skip_serializing_if = "Option::is_none")]
     silent: Option<bool>,
-    /// `voice` or `video` if the message began a call.
+    /// Only if the message began a call.
     #[serde(skip_serializing_if = "Option::is_none")]
-    call: Option<&'static str>,
-    /// The state of the call that `target` began: `ongoing`, `ended`, `missed`, `declined` or `lost`.
+    call: Option<CallKind>,
+    /// The state of the call that `target` began.
     #[serde(skip_serializing_if = "Option::is_none")]
-    status: Option<&'static str>,
+    status: Option<CallState>,
     /// How long that call has lasted since the first answer.
     #[serde(skip_serializing_if = "Option::is_none")]
     seconds: Option<u64>,
@@ -99,10 +98,9 @@ pub(crate) struct Event {
     /// unpinned.
     #[serde(skip_serializing_if = "Option::is_none")]
     added: Option<bool>,
-    /// `edited`, or `erased` if the content is gone. Missing if the content is as it was sent. Former members get
-    /// edited messages without a text.
+    /// Missing if the content is as it was sent. Former members get edited messages without a text.
     #[serde(skip_serializing_if = "Option::is_none")]
-    state: Option<&'static str>,
+    state: Option<MessageState>,
     /// The reactions to a message.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     reactions: Vec<ReactionCount>,
@@ -110,6 +108,33 @@ pub(crate) struct Event {
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     #[schema(value_type = BTreeMap<String, String>)]
     attributes: BTreeMap<u16, String>,
+}
+
+/// How a call began.
+#[derive(Clone, Copy, Serialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+enum CallKind {
+    Voice,
+    Video,
+}
+
+/// What has become of a call.
+#[derive(Clone, Copy, Serialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+enum CallState {
+    Ongoing,
+    Ended,
+    Missed,
+    Declined,
+    Lost,
+}
+
+/// What has become of a message. If it is erased, its content is gone.
+#[derive(Clone, Copy, Serialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+enum MessageState {
+    Edited,
+    Erased,
 }
 
 /// How many members have reacted to a message with one emoji.
@@ -183,15 +208,17 @@ impl Event {
             mentions: attributes.mentions().iter().map(|member| member.0).collect(),
             files: attributes.files().into_iter().map(File::from).collect(),
             silent: attributes.get(SILENT).map(|_| true),
-            call: attributes.get(CALL).map(|value| if value == [1] { "video" } else { "voice" }),
-            status: update.map(|update| status_name(update.status)),
+            call: attributes
+                .get(CALL)
+                .map(|value| if value == [1] { CallKind::Video } else { CallKind::Voice }),
+            status: update.map(|update| call_state(update.status)),
             seconds: update.map(|update| update.seconds),
             replies: change.map(|change| change.replies).filter(|&replies| replies > 0),
             added: match event.kind {
                 EventKind::PIN => Some(event.body == [1][..]),
                 _ => reaction.map(|reaction| reaction.is_added),
             },
-            state: change.and_then(|change| state_name(change.state)),
+            state: change.and_then(|change| message_state(change.state)),
             reactions: change.into_iter().flat_map(|change| &change.reactions).map(Into::into).collect(),
             attributes: others.map(|(id, value)| (id, STANDARD.encode(value))).collect(),
         }
@@ -220,21 +247,21 @@ fn ends_of(restriction: Restriction) -> (Option<u64>, Option<u64>) {
     }
 }
 
-fn status_name(status: CallStatus) -> &'static str {
+fn call_state(status: CallStatus) -> CallState {
     match status {
-        CallStatus::Ongoing => "ongoing",
-        CallStatus::Ended => "ended",
-        CallStatus::Missed => "missed",
-        CallStatus::Declined => "declined",
-        CallStatus::Lost => "lost",
+        CallStatus::Ongoing => CallState::Ongoing,
+        CallStatus::Ended => CallState::Ended,
+        CallStatus::Missed => CallState::Missed,
+        CallStatus::Declined => CallState::Declined,
+        CallStatus::Lost => CallState::Lost,
     }
 }
 
-fn state_name(state: ContentState) -> Option<&'static str> {
+fn message_state(state: ContentState) -> Option<MessageState> {
     match state {
         ContentState::Sent => None,
-        ContentState::Edited => Some("edited"),
-        ContentState::Erased => Some("erased"),
+        ContentState::Edited => Some(MessageState::Edited),
+        ContentState::Erased => Some(MessageState::Erased),
     }
 }
 

@@ -2,12 +2,12 @@
 
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
+use throng_wire::Code;
 use throng_wire::frame::{self, FlagChange, InboxFlags, NotifyLevel};
-use throng_wire::{Code, ServerTs};
 use utoipa::ToSchema;
 
 use crate::app::caller::Caller;
-use crate::app::extract::{Json, Path, id};
+use crate::app::extract::{Json, Path, id, time};
 use crate::problem::Problem;
 
 /// Which messages notify you.
@@ -42,7 +42,7 @@ pub(crate) struct Flags {
 #[serde(deny_unknown_fields)]
 pub(crate) struct Changes {
     notify: Option<Notify>,
-    /// Unix milliseconds, below 2^48. 0 ends the mute.
+    /// Unix milliseconds. 0 ends the mute.
     #[schema(example = 1_790_000_000_000_u64)]
     muted_until: Option<u64>,
     archived: Option<bool>,
@@ -81,11 +81,9 @@ impl From<Notify> for NotifyLevel {
     (status = 204, description = "The choices apply to all your devices."),
     (status = 400, description = "There is nothing to change.", body = Problem),
     (status = 404, description = "The channel is not in your list. It appears there shortly after you join.", body = Problem),
-    (status = 422, description = "The time is too far in the future.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-), request_body = Changes, security(("access_token" = [])))]
-pub(crate) async fn change(
+    (status = 422, description = "The time is not in milliseconds.", body = Problem),
+), request_body = Changes)]
+pub(crate) async fn change_flags(
     caller: Caller,
     Path(channel): Path<String>,
     Json(changes): Json<Changes>,
@@ -103,10 +101,7 @@ pub(crate) async fn change(
 
 impl Changes {
     fn list(self) -> Result<Vec<FlagChange>, Problem> {
-        let until = self.muted_until.map(ServerTs);
-        if until.is_some_and(|until| until.0 >= 1 << 48) {
-            return Err(Problem::new(Code::LIMIT, "The time is too far in the future."));
-        }
+        let until = self.muted_until.map(|until| time("muted_until", until)).transpose()?;
         let changes = [
             self.notify.map(|notify| FlagChange::Notify(notify.into())),
             until.map(FlagChange::MutedUntil),

@@ -1,6 +1,7 @@
 //! Invitation links. The code is signed, and the channel decides whether it still holds.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use axum::extract::State;
 use axum::http::StatusCode;
@@ -20,19 +21,16 @@ use crate::app::App;
 use crate::app::caller::Caller;
 use crate::app::extract::{Client, Json, Path, id};
 use crate::app::team::standing_invitation;
-use crate::limits::INVITATION_DAYS_MAX;
+use crate::limits::{INVITATION_LIFE, INVITATION_LIFE_MAX};
 use crate::people::Profile;
 use crate::problem::Problem;
-
-const DAY_MS: u64 = 86_400_000;
 
 /// How long an invitation link is to last.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewInvitation {
-    /// 1 to 365. 7 by default.
-    #[schema(minimum = 1, maximum = 365)]
-    days: Option<u16>,
+    /// Seconds until it expires, up to a year. A week by default.
+    expires_in: Option<u32>,
     /// Your own. With it, the link lasts until you change your password. Without it, the link ends with this login.
     password: Option<String>,
 }
@@ -60,6 +58,17 @@ pub(crate) struct Invitation {
     expires: u64,
 }
 
+/// Returns how long a link to a group or to the server lasts.
+pub(crate) fn life_of(expires_in: Option<u32>) -> Result<Duration, Problem> {
+    let life = expires_in.map_or(INVITATION_LIFE, |seconds| Duration::from_secs(seconds.into()));
+    if life.is_zero() || life > INVITATION_LIFE_MAX {
+        let sentence =
+            format!("`expires_in` is 1 to {} seconds, which is a year.", INVITATION_LIFE_MAX.as_secs());
+        return Err(Problem::new(Code::LIMIT, sentence));
+    }
+    Ok(life)
+}
+
 /// Make an invitation link
 ///
 /// Everyone with the code can join, as long as you stay in the channel and may add people. If you are an admin of the server,
@@ -68,9 +77,9 @@ pub(crate) struct Invitation {
     (status = 201, description = "The code.", body = InvitationCode),
     (status = 403, description = "You may not add people.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
-    (status = 422, description = "The channel is direct, or `days` is out of range.", body = Problem),
-), params(("channel" = String, Path, description = "Id of the channel."),), request_body = NewInvitation, security(("access_token" = [])))]
-pub(crate) async fn make(
+    (status = 422, description = "The channel is direct, or `expires_in` is out of range.", body = Problem),
+), request_body = NewInvitation)]
+pub(crate) async fn create_invitation(
     caller: Caller,
     Client(client): Client,
     Path(channel): Path<String>,
@@ -78,17 +87,14 @@ pub(crate) async fn make(
 ) -> Result<(StatusCode, Json<InvitationCode>), Problem> {
     let channel = id(&channel)?;
     let Bearer { tenant, user: inviter, .. } = caller.bearer;
-    let days = new.days.unwrap_or(7);
-    if !(1..=INVITATION_DAYS_MAX).contains(&days) {
-        return Err(Problem::new(Code::LIMIT, format!("A link lasts 1 to {INVITATION_DAYS_MAX} days.")));
-    }
+    let life = life_of(new.expires_in)?;
     if caller.is_bot().await? {
         return Err(Problem::new(Code::FORBIDDEN, "A bot cannot make links, which would outlast its keys."));
     }
     let invitation = Some(standing_invitation(inviter));
     let head = caller.app.ask(Bearer::service(tenant), Summarize { channel, invitation }).await?.head;
     let invitation = frame::Invitation { inviter, head };
-    let expires_ms = unix_millis() + u64::from(days) * DAY_MS;
+    let expires_ms = unix_millis() + life.as_millis() as u64;
     let admits = caller.app.may_admit(tenant, inviter).await?;
     let ends_with_login = admits && caller.app.depends_on_groups(inviter).await?;
     let secret = match new.password.filter(|_| !ends_with_login) {
@@ -107,8 +113,11 @@ pub(crate) async fn make(
     (status = 403, description = "You are not an admin.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
     (status = 422, description = "The channel is direct.", body = Problem),
-), params(("channel" = String, Path, description = "Id of the channel."),), security(("access_token" = [])))]
-pub(crate) async fn revoke(caller: Caller, Path(channel): Path<String>) -> Result<StatusCode, Problem> {
+))]
+pub(crate) async fn revoke_invitations(
+    caller: Caller,
+    Path(channel): Path<String>,
+) -> Result<StatusCode, Problem> {
     let channel = id(&channel)?;
     let next = caller.ask(Describe { channel }).await?.head.next();
     let changes = Setting::write_all(&[Setting::InvitationsFrom(next)]).expect("one short setting");
@@ -122,8 +131,8 @@ pub(crate) async fn revoke(caller: Caller, Path(channel): Path<String>) -> Resul
     (status = 200, description = "The group, and who invites.", body = Invitation),
     (status = 404, description = "The link is wrong, or has ended.", body = Problem),
     (status = 429, description = "Too many requests from this address.", body = Problem),
-), params(("code" = String, Path, description = "The code of the link.")))]
-pub(crate) async fn show(
+), security(()))]
+pub(crate) async fn show_invitation(
     State(app): State<Arc<App>>,
     Client(client): Client,
     Path(code): Path<String>,
@@ -145,8 +154,11 @@ pub(crate) async fn show(
     (status = 403, description = "You are a bot.", body = Problem),
     (status = 404, description = "The link is wrong or has ended, or you were removed since it was made.", body = Problem),
     (status = 422, description = "The channel is full.", body = Problem),
-), params(("code" = String, Path, description = "The code of the link.")), security(("access_token" = [])))]
-pub(crate) async fn redeem(caller: Caller, Path(code): Path<String>) -> Result<Json<Channel>, Problem> {
+))]
+pub(crate) async fn redeem_invitation(
+    caller: Caller,
+    Path(code): Path<String>,
+) -> Result<Json<Channel>, Problem> {
     let link =
         caller.app.invitations.read(&code, unix_millis()).filter(|link| link.tenant == caller.bearer.tenant);
     let link @ InvitationLink { channel, invitation, .. } = link.ok_or_else(ended)?;

@@ -89,26 +89,32 @@ pub(crate) struct Channels {
 }
 
 /// Which channels to list.
-#[derive(Deserialize)]
+#[derive(Deserialize, utoipa::IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
 pub(crate) struct Range {
-    after: Option<String>,
+    /// The cursor of an earlier response.
+    #[param(pattern = "^[0-9]+-[0-9]+$")]
+    cursor: Option<String>,
+    /// The most that a page has. 100 by default.
+    #[param(minimum = 1, maximum = 200)]
     limit: Option<u16>,
 }
 
 /// List your channels, or those that changed
 ///
-/// Without `after`, the list has all channels. With the `cursor` of an earlier response, it has those with new events
+/// Without `cursor`, the list has all channels. With the `cursor` of an earlier response, it has those with new events,
 /// a new read mark or new flags since then.
 #[utoipa::path(get, path = "/v1/channels", tag = "channels", responses(
     (status = 200, description = "Channels in the order in which they changed.", body = Channels),
-    (status = 410, description = "The server was restored from a backup. Begin without `after`.", body = Problem),
-), params(
-    ("after" = Option<String>, Query, pattern = "^[0-9]+-[0-9]+$", description = "The cursor of an earlier response."),
-    ("limit" = Option<u16>, Query, minimum = 1, maximum = 200, description = "1 to 200. 100 by default."),
-), security(("access_token" = [])))]
-pub(crate) async fn channels(caller: Caller, Query(range): Query<Range>) -> Result<Json<Channels>, Problem> {
+    (status = 410, description = "The server was restored from a backup. Begin without `cursor`.", body = Problem),
+), params(Range))]
+pub(crate) async fn list_channels(
+    caller: Caller,
+    Query(range): Query<Range>,
+) -> Result<Json<Channels>, Problem> {
     let now = caller.app.host.epoch();
-    let (epoch, after) = range.after.map_or(Ok((now, UserSeq(0))), |cursor| parse(&cursor))?;
+    let (epoch, after) = range.cursor.map_or(Ok((now, UserSeq(0))), |cursor| parse(&cursor))?;
     let limit = limit(range.limit, 100, SYNC_ENTRIES_MAX)?;
     match caller.ask(frame::Sync { after, epoch, limit, newest: false }).await? {
         Ok(frame::Synced { cursor, more, entries }) => {

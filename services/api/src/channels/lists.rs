@@ -21,10 +21,15 @@ pub(crate) struct Listed {
 }
 
 /// Which messages to list.
-#[derive(Deserialize)]
+#[derive(Deserialize, utoipa::IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
 pub(crate) struct Range {
+    /// Number of the last message that you have.
     #[serde(default)]
     before: u64,
+    /// The most that a page has. 50 by default.
+    #[param(minimum = 1, maximum = 50)]
     limit: Option<u16>,
 }
 
@@ -32,12 +37,8 @@ pub(crate) struct Range {
 #[utoipa::path(get, path = "/v1/channels/{channel}/pins", tag = "messages", responses(
     (status = 200, description = "The pinned messages, newest first.", body = Listed),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("before" = Option<u64>, Query, description = "Number of the last message that you have."),
-    ("limit" = Option<u16>, Query, minimum = 1, maximum = 50, description = "1 to 50. 50 by default."),
-), security(("access_token" = [])))]
-pub(crate) async fn pins(
+), params(Range))]
+pub(crate) async fn list_pins(
     caller: Caller,
     Path(channel): Path<String>,
     Query(range): Query<Range>,
@@ -53,13 +54,8 @@ pub(crate) async fn pins(
 #[utoipa::path(get, path = "/v1/channels/{channel}/messages/{seq}/thread", tag = "messages", responses(
     (status = 200, description = "Messages of the thread, newest first.", body = Listed),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("seq" = u64, Path, description = "Number of the message that the thread begins with."),
-    ("before" = Option<u64>, Query, description = "Number of the last message that you have."),
-    ("limit" = Option<u16>, Query, minimum = 1, maximum = 50, description = "1 to 50. 50 by default."),
-), security(("access_token" = [])))]
-pub(crate) async fn thread(
+), params(Range))]
+pub(crate) async fn read_thread(
     caller: Caller,
     Path((channel, first)): Path<(String, u64)>,
     Query(range): Query<Range>,
@@ -96,10 +92,8 @@ pub(crate) struct Found {
     (status = 200, description = "The event and its channel.", body = Found),
     (status = 400, description = "The id is malformed.", body = Problem),
     (status = 404, description = "There is no such event, or you may not read it.", body = Problem),
-), params(
-    ("id" = String, Path, description = "The `id` of an event, 60 hexadecimal digits."),
-), security(("access_token" = [])))]
-pub(crate) async fn find(caller: Caller, Path(text): Path<String>) -> Result<Json<Found>, Problem> {
+))]
+pub(crate) async fn show_event(caller: Caller, Path(text): Path<String>) -> Result<Json<Found>, Problem> {
     let MessageId { ts, seq, channel } = id(&text)?;
     let missing = || Problem::new(Code::NOT_FOUND, "There is no such event.");
     let after = seq.0.checked_sub(1).filter(|_| seq.0 <= varint::MAX).ok_or_else(missing)?;

@@ -37,11 +37,17 @@ pub(crate) struct Members {
 }
 
 /// Which members to list.
-#[derive(Deserialize)]
+#[derive(Deserialize, utoipa::IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
 pub(crate) struct Range {
+    /// Number of the last member that you have. 0 by default.
     #[serde(default)]
     after: u32,
+    /// The most that a page has. 100 by default.
+    #[param(minimum = 1, maximum = 200)]
     limit: Option<u16>,
+    /// Whether to include former members, to find the senders of old events.
     #[serde(default)]
     former: bool,
 }
@@ -50,13 +56,8 @@ pub(crate) struct Range {
 #[utoipa::path(get, path = "/v1/channels/{channel}/members", tag = "channels", responses(
     (status = 200, description = "Members with a number above `after`.", body = Members),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("after" = Option<u32>, Query, description = "Number of the last member that you have. 0 by default."),
-    ("limit" = Option<u16>, Query, description = "1 to 200. 100 by default."),
-    ("former" = Option<bool>, Query, description = "Whether to include former members, to find the senders of old events."),
-), security(("access_token" = [])))]
-pub(crate) async fn list(
+), params(Range))]
+pub(crate) async fn list_members(
     caller: Caller,
     Path(channel): Path<String>,
     Query(range): Query<Range>,
@@ -92,11 +93,8 @@ pub(super) async fn listed(
     (status = 403, description = "You may not add people, or the user is banned.", body = Problem),
     (status = 404, description = "There is no such channel, or you may not know of it.", body = Problem),
     (status = 422, description = "The channel is full, or you have 200 open invitations in it.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("user" = String, Path, description = "Id of the user, `sub:SUBJECT` or `me`."),
-), security(("access_token" = [])))]
-pub(crate) async fn join(
+))]
+pub(crate) async fn add_member(
     caller: Caller,
     Path(ids): Path<(String, String)>,
 ) -> Result<Json<Channel>, Problem> {
@@ -109,11 +107,8 @@ pub(crate) async fn join(
     (status = 200, description = "The user is not a member any more.", body = Channel),
     (status = 403, description = "You may not remove members.", body = Problem),
     (status = 404, description = "There is no such channel or member.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("user" = String, Path, description = "Id of the user, `sub:SUBJECT` or `me`."),
-), security(("access_token" = [])))]
-pub(crate) async fn leave(
+))]
+pub(crate) async fn remove_member(
     caller: Caller,
     Path(ids): Path<(String, String)>,
 ) -> Result<Json<Channel>, Problem> {

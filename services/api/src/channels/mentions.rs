@@ -33,10 +33,15 @@ pub(crate) struct Mentions {
 }
 
 /// Which mentions to list.
-#[derive(Deserialize)]
+#[derive(Deserialize, utoipa::IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
 pub(crate) struct Range {
+    /// Number of the last mention that you have.
     #[serde(default)]
     before: u64,
+    /// The most that a page has. 50 by default.
+    #[param(minimum = 1, maximum = 200)]
     limit: Option<u16>,
 }
 
@@ -46,11 +51,11 @@ pub(crate) struct Range {
 /// `GET /v1/channels/{channel}/events?after=…&limit=1`, where `after` is its number minus 1.
 #[utoipa::path(get, path = "/v1/mentions", tag = "messages", responses(
     (status = 200, description = "Mentions, newest first.", body = Mentions),
-), params(
-    ("before" = Option<u64>, Query, description = "Number of the last mention that you have."),
-    ("limit" = Option<u16>, Query, description = "1 to 200. 50 by default."),
-), security(("access_token" = [])))]
-pub(crate) async fn list(caller: Caller, Query(range): Query<Range>) -> Result<Json<Mentions>, Problem> {
+), params(Range))]
+pub(crate) async fn list_mentions(
+    caller: Caller,
+    Query(range): Query<Range>,
+) -> Result<Json<Mentions>, Problem> {
     let limit = limit(range.limit, 50, MENTIONS_PAGE_MAX)?;
     let before = range.before.min(varint::MAX);
     let frame::MentionsPage { more, mentions } = caller.ask(frame::Mentions { before, limit }).await?;

@@ -12,7 +12,7 @@ use utoipa::ToSchema;
 use super::events::Event;
 use super::{limit, senders};
 use crate::app::caller::Caller;
-use crate::app::extract::{Json, Path, Query, id};
+use crate::app::extract::{Json, Path, Query, id, time};
 use crate::app::poll_counters::Kind;
 use crate::polls::visit::Visitor;
 use crate::problem::Problem;
@@ -37,15 +37,25 @@ pub(crate) struct Events {
 }
 
 /// Which events to read.
-#[derive(Deserialize)]
+#[derive(Deserialize, utoipa::IntoParams)]
 #[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
 pub(crate) struct Range {
+    /// Return the events that follow this one; 0 for the first events.
     after: Option<u64>,
+    /// Return the events just before this one.
     before: Option<u64>,
+    /// Return this event, with those before and after it.
     around: Option<u64>,
+    /// Return the events from this time on, Unix milliseconds.
     since: Option<u64>,
+    /// The most that a page has. 50 by default.
+    #[param(minimum = 1, maximum = 200)]
     limit: Option<u16>,
+    /// The `epoch` of the answer from which you have `after`.
     epoch: Option<u64>,
+    /// Seconds to wait for an event after `after`.
+    #[param(maximum = 25)]
     #[serde(default)]
     wait: u64,
 }
@@ -65,17 +75,8 @@ pub(crate) struct Range {
      body = Problem),
     (status = 410, description = "The server was restored from a backup: `epoch` is old, or `after` is too high.",
      body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("before" = Option<u64>, Query, description = "Return the events just before this one."),
-    ("after" = Option<u64>, Query, description = "Return the events that follow this one; 0 for the first events."),
-    ("around" = Option<u64>, Query, description = "Return this event, with those before and after it."),
-    ("since" = Option<u64>, Query, description = "Return the events from this time on, Unix milliseconds."),
-    ("limit" = Option<u16>, Query, minimum = 1, maximum = 200, description = "1 to 200. 50 by default."),
-    ("epoch" = Option<u64>, Query, description = "The `epoch` of the answer from which you have `after`."),
-    ("wait" = Option<u64>, Query, maximum = 25, description = "Seconds to wait for an event after `after`, up to 25."),
-), security(("access_token" = [])))]
-pub(crate) async fn read(
+), params(Range))]
+pub(crate) async fn read_events(
     caller: Caller,
     visitor: Visitor,
     Path(channel): Path<String>,
@@ -100,7 +101,7 @@ pub(crate) async fn read(
         }
         (Some(after), None, None, None) => read_on(&caller, channel, after.min(varint::MAX), limit).await,
         (None, None, Some(seq), None) => read_around(&caller, channel, seq.min(varint::MAX), limit).await,
-        (None, None, None, Some(since)) => read_since(&caller, channel, since, limit).await,
+        (None, None, None, Some(since)) => read_since(&caller, channel, time("since", since)?, limit).await,
         (None, before, None, None) => {
             let last = before.map_or(varint::MAX, |before| before.saturating_sub(1).min(varint::MAX));
             read_back(&caller, channel, last, limit).await
@@ -187,8 +188,13 @@ async fn read_around(caller: &Caller, channel: ChannelId, seq: u64, limit: u16) 
 }
 
 /// Reads the events from a time on.
-async fn read_since(caller: &Caller, channel: ChannelId, ts: u64, limit: u16) -> Result<Events, Problem> {
-    let selection = Selection::Since(ServerTs(ts).min(ServerTs::MAX));
+async fn read_since(
+    caller: &Caller,
+    channel: ChannelId,
+    ts: ServerTs,
+    limit: u16,
+) -> Result<Events, Problem> {
+    let selection = Selection::Since(ts);
     let frame::Listed { head, events, .. } = caller.ask(frame::List { channel, selection, limit: 1 }).await?;
     let after = events.first().map_or(head.0, |event| event.seq.0 - 1);
     read_on(caller, channel, after, limit).await
@@ -261,6 +267,7 @@ pub(super) async fn read_back(
 
 /// How far you have read.
 #[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct ReadMark {
     /// Number of the newest event that you have read.
     #[schema(example = 3)]
@@ -273,10 +280,8 @@ pub(crate) struct ReadMark {
 #[utoipa::path(put, path = "/v1/channels/{channel}/read", tag = "messages", responses(
     (status = 204, description = "You have read the channel at least up to this event."),
     (status = 404, description = "There is no such channel, or you never were a member.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-), request_body = ReadMark, security(("access_token" = [])))]
-pub(crate) async fn mark(
+), request_body = ReadMark)]
+pub(crate) async fn mark_read(
     caller: Caller,
     Path(channel): Path<String>,
     Json(ReadMark { seq }): Json<ReadMark>,

@@ -62,18 +62,21 @@ impl From<ChannelClass> for Class {
 #[serde(tag = "class", rename_all = "lowercase", deny_unknown_fields)]
 pub(crate) enum NewChannel {
     /// The channel with one other user, or with yourself.
+    #[schema(title = "NewDirect")]
     Direct {
         /// Id of the other user, or `sub:SUBJECT`.
         #[schema(example = "00112233445566778899aabbccddeeff")]
         peer: String,
     },
     /// A channel whose members add other users.
+    #[schema(title = "NewGroup")]
     Group {
         /// Ids of up to 200 members besides you, or `sub:SUBJECT`.
         #[serde(default)]
         members: Vec<String>,
     },
     /// A channel that anyone who knows its id may join.
+    #[schema(title = "NewOpen")]
     Open {
         /// Ids of up to 200 members besides you, or `sub:SUBJECT`.
         #[serde(default)]
@@ -113,10 +116,8 @@ impl Channel {
     (status = 403, description = "The other person has blocked you.", body = Problem),
     (status = 409, description = "The key was used for a channel with other members.", body = Problem),
     (status = 422, description = "There are too many members.", body = Problem),
-), params(
-    ("Idempotency-Key" = Option<String>, Header, description = "Repeat it when you repeat the request."),
-), request_body = NewChannel, security(("access_token" = [])))]
-pub(crate) async fn open(
+), params(Key), request_body = NewChannel)]
+pub(crate) async fn create_channel(
     caller: Caller,
     Key(key): Key,
     Json(new): Json<NewChannel>,

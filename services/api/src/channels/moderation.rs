@@ -8,7 +8,7 @@ use utoipa::ToSchema;
 use super::Channel;
 use super::members::{Members, Range, listed, named};
 use crate::app::caller::Caller;
-use crate::app::extract::{Json, Path, Query};
+use crate::app::extract::{Json, Path, Query, time};
 use crate::problem::Problem;
 
 /// The name of a role. Each role has the rights of those before it.
@@ -60,15 +60,11 @@ pub(crate) enum MemberChange {
 
 /// How long a user is banned.
 #[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct Ban {
     /// When the ban ends, Unix milliseconds. If it is missing, the ban does not end.
     #[schema(example = 1_790_000_000_000_u64)]
     until: Option<u64>,
-}
-
-/// Returns a time as frames have it.
-fn time(until: u64) -> ServerTs {
-    ServerTs(until).min(ServerTs::MAX)
 }
 
 /// Change the role of a member, or mute a member
@@ -81,11 +77,8 @@ fn time(until: u64) -> ServerTs {
     (status = 403, description = "You may not do this.", body = Problem),
     (status = 404, description = "There is no such channel or member.", body = Problem),
     (status = 422, description = "The members of a direct channel are equal.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("user" = String, Path, description = "Id of the user, `sub:SUBJECT` or `me`."),
-), request_body = MemberChange, security(("access_token" = [])))]
-pub(crate) async fn change(
+), request_body = MemberChange)]
+pub(crate) async fn change_member(
     caller: Caller,
     Path(ids): Path<(String, String)>,
     Json(change): Json<MemberChange>,
@@ -95,7 +88,7 @@ pub(crate) async fn change(
         &ids,
         match change {
             MemberChange::Role(role) => Measure::Role(role.into()),
-            MemberChange::MutedUntil(until) => Measure::Mute(time(until)),
+            MemberChange::MutedUntil(until) => Measure::Mute(time("muted_until", until)?),
         },
     )
     .await
@@ -105,12 +98,8 @@ pub(crate) async fn change(
 #[utoipa::path(get, path = "/v1/channels/{channel}/bans", tag = "channels", responses(
     (status = 200, description = "Banned users with a number above `after`.", body = Members),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("after" = Option<u32>, Query, description = "Number of the last user that you have. 0 by default."),
-    ("limit" = Option<u16>, Query, description = "1 to 200. 100 by default."),
-), security(("access_token" = [])))]
-pub(crate) async fn bans(
+), params(Range))]
+pub(crate) async fn list_bans(
     caller: Caller,
     Path(channel): Path<String>,
     Query(range): Query<Range>,
@@ -126,16 +115,14 @@ pub(crate) async fn bans(
     (status = 403, description = "You may not ban this user.", body = Problem),
     (status = 404, description = "There is no such channel, or the user was never a member.", body = Problem),
     (status = 422, description = "The members of a direct channel are equal.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("user" = String, Path, description = "Id of the user."),
-), request_body = Ban, security(("access_token" = [])))]
-pub(crate) async fn ban(
+), request_body = Ban)]
+pub(crate) async fn ban_user(
     caller: Caller,
     Path(ids): Path<(String, String)>,
     Json(ban): Json<Ban>,
 ) -> Result<Json<Channel>, Problem> {
-    moderate(&caller, &ids, Measure::Ban(ban.until.map_or(ServerTs::MAX, time))).await
+    let until = ban.until.map_or(Ok(ServerTs::MAX), |until| time("until", until))?;
+    moderate(&caller, &ids, Measure::Ban(until)).await
 }
 
 /// Lift a ban
@@ -143,11 +130,8 @@ pub(crate) async fn ban(
     (status = 200, description = "The user is not banned.", body = Channel),
     (status = 403, description = "You may not do this.", body = Problem),
     (status = 404, description = "There is no such channel, or the user was never a member.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("user" = String, Path, description = "Id of the user."),
-), security(("access_token" = [])))]
-pub(crate) async fn unban(
+))]
+pub(crate) async fn lift_ban(
     caller: Caller,
     Path(ids): Path<(String, String)>,
 ) -> Result<Json<Channel>, Problem> {

@@ -6,7 +6,7 @@ use throng_wire::{ChannelId, Setting};
 
 use super::Channel;
 use crate::app::caller::Caller;
-use crate::app::extract::{Json, Path, id};
+use crate::app::extract::{Binary, Json, Path, id};
 use crate::app::finish;
 use crate::problem::Problem;
 
@@ -20,9 +20,8 @@ use crate::problem::Problem;
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
     (status = 413, description = "The photo is too large.", body = Problem),
     (status = 422, description = "The body is not a photo, or the channel is direct.", body = Problem),
-), params(("channel" = String, Path, description = "Id of the channel.")),
-request_body(content_type = "application/octet-stream", description = "The bytes of the photo."), security(("access_token" = [])))]
-pub(crate) async fn set(
+), request_body(content((Binary = "application/octet-stream")), description = "The bytes of the photo."))]
+pub(crate) async fn set_channel_photo(
     caller: Caller,
     Path(channel): Path<String>,
     body: Body,
@@ -45,8 +44,11 @@ pub(crate) async fn set(
     (status = 403, description = "You may not change its name.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
     (status = 422, description = "The channel is direct.", body = Problem),
-), params(("channel" = String, Path, description = "Id of the channel.")), security(("access_token" = [])))]
-pub(crate) async fn remove(caller: Caller, Path(channel): Path<String>) -> Result<Json<Channel>, Problem> {
+))]
+pub(crate) async fn remove_channel_photo(
+    caller: Caller,
+    Path(channel): Path<String>,
+) -> Result<Json<Channel>, Problem> {
     set_avatar(&caller, id(&channel)?, Setting::Avatar(Box::default())).await
 }
 

@@ -28,8 +28,11 @@ pub(crate) struct Reactors {
     more: bool,
 }
 
-#[derive(Deserialize)]
+#[derive(Deserialize, utoipa::IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
 pub(crate) struct Range {
+    /// Number of the last member that you have. 0 by default.
     #[serde(default)]
     after: u32,
 }
@@ -38,12 +41,8 @@ pub(crate) struct Range {
 #[utoipa::path(get, path = "/v1/channels/{channel}/messages/{seq}/reactions", tag = "messages", responses(
     (status = 200, description = "Members with a number above `after`.", body = Reactors),
     (status = 404, description = "You cannot read such a message, or you are not a member.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("seq" = u64, Path, description = "Number of the message."),
-    ("after" = Option<u32>, Query, description = "Number of the last member that you have. 0 by default."),
-), security(("access_token" = [])))]
-pub(crate) async fn list(
+), params(Range))]
+pub(crate) async fn list_reactors(
     caller: Caller,
     Path((channel, seq)): Path<(String, u64)>,
     Query(range): Query<Range>,

@@ -39,10 +39,11 @@ pub(crate) struct Readers {
 #[utoipa::path(get, path = "/v1/channels/{channel}/readers", tag = "messages", responses(
     (status = 200, description = "Members who have received something.", body = Readers),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-), security(("access_token" = [])))]
-pub(crate) async fn list(caller: Caller, Path(channel): Path<String>) -> Result<Json<Readers>, Problem> {
+))]
+pub(crate) async fn list_readers(
+    caller: Caller,
+    Path(channel): Path<String>,
+) -> Result<Json<Readers>, Problem> {
     let channel = id(&channel)?;
     let frame::MembersPage { members, .. } = caller.ask(frame::Readers { channel }).await?;
     let mut readers: Vec<Reader> = Vec::new();

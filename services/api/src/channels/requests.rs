@@ -23,8 +23,8 @@ pub(crate) struct Requests {
 /// online nor what you have read.
 #[utoipa::path(get, path = "/v1/requests", operation_id = "list_requests", tag = "channels", responses(
     (status = 200, description = "The requests that you have neither accepted nor declined.", body = Requests),
-), security(("access_token" = [])))]
-pub(crate) async fn list(caller: Caller) -> Result<Json<Requests>, Problem> {
+))]
+pub(crate) async fn list_requests(caller: Caller) -> Result<Json<Requests>, Problem> {
     let frame::Synced { entries, .. } = caller.ask(frame::Requests).await?;
     Ok(Json(Requests { channels: entries.iter().map(Row::from).collect() }))
 }
@@ -33,10 +33,11 @@ pub(crate) async fn list(caller: Caller) -> Result<Json<Requests>, Problem> {
 #[utoipa::path(put, path = "/v1/requests/{channel}", tag = "channels", responses(
     (status = 204, description = "The channel is an ordinary chat."),
     (status = 404, description = "There is no such request, or it was declined or withdrawn.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-), security(("access_token" = [])))]
-pub(crate) async fn accept(caller: Caller, Path(channel): Path<String>) -> Result<StatusCode, Problem> {
+))]
+pub(crate) async fn accept_request(
+    caller: Caller,
+    Path(channel): Path<String>,
+) -> Result<StatusCode, Problem> {
     answer(&caller, &channel, true).await
 }
 
@@ -46,10 +47,11 @@ pub(crate) async fn accept(caller: Caller, Path(channel): Path<String>) -> Resul
 #[utoipa::path(delete, path = "/v1/requests/{channel}", tag = "channels", responses(
     (status = 204, description = "The channel is not an open request."),
     (status = 404, description = "The channel is not in your list.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-), security(("access_token" = [])))]
-pub(crate) async fn decline(caller: Caller, Path(channel): Path<String>) -> Result<StatusCode, Problem> {
+))]
+pub(crate) async fn decline_request(
+    caller: Caller,
+    Path(channel): Path<String>,
+) -> Result<StatusCode, Problem> {
     answer(&caller, &channel, false).await
 }
 

@@ -41,11 +41,8 @@ pub(crate) struct Stored {
     (status = 422, description = "`thread`, `reply_to`, `mentions` or `attributes` is out of range.", body = Problem),
     (status = 429, description = "Too many requests. Nothing was stored.", body = Problem),
     (status = 503, description = "The outcome is open. Repeat the request with the same key.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("Idempotency-Key" = Option<String>, Header, description = "Identifies the message, up to 255 characters."),
-), request_body = NewMessage, security(("access_token" = [])))]
-pub(crate) async fn send(
+), params(Key), request_body = NewMessage)]
+pub(crate) async fn send_message(
     Author(caller): Author,
     Path(channel): Path<String>,
     Key(key): Key,
@@ -111,12 +108,8 @@ async fn publish_once(caller: &Caller, channel: ChannelId, content: Content) -> 
     (status = 403, description = "Another user sent the message, or you may not send here.", body = Problem),
     (status = 404, description = "There is no such message, or you are not a member.", body = Problem),
     (status = 422, description = "The key is too long.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("seq" = u64, Path, description = "Number of the message."),
-    ("Idempotency-Key" = Option<String>, Header, description = "Repeat it when you repeat the request."),
-), request_body = NewBody, security(("access_token" = [])))]
-pub(crate) async fn edit(
+), params(Key), request_body = NewBody)]
+pub(crate) async fn edit_message(
     caller: Caller,
     Path((channel, seq)): Path<(String, u64)>,
     Key(key): Key,
@@ -132,11 +125,8 @@ pub(crate) async fn edit(
     (status = 200, description = "The message is deleted.", body = Stored),
     (status = 403, description = "You may not delete this message.", body = Problem),
     (status = 404, description = "There is no such message (any more), or you are not a member.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("seq" = u64, Path, description = "Number of the message."),
-), security(("access_token" = [])))]
-pub(crate) async fn delete(
+))]
+pub(crate) async fn delete_message(
     caller: Caller,
     Path((channel, seq)): Path<(String, u64)>,
 ) -> Result<Json<Stored>, Problem> {
@@ -150,16 +140,13 @@ pub(crate) async fn delete(
     (status = 404, description = "There is no such message, or you are not a member.", body = Problem),
     (status = 409, description = "The message already had your reaction.", body = Problem),
     (status = 422, description = "The reaction is not one emoji, or there are too many reactions.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("seq" = u64, Path, description = "Number of the message."),
-    ("emoji" = String, Path, description = "One emoji.", example = "👍"),
-), security(("access_token" = [])))]
-pub(crate) async fn react(
+))]
+pub(crate) async fn add_reaction(
     caller: Caller,
     Path((channel, seq, emoji)): Path<(String, u64, String)>,
 ) -> Result<Json<Stored>, Problem> {
-    change(&caller, &channel, None, Content::reaction(event(seq), Reaction { is_added: true, emoji: &emoji })).await
+    change(&caller, &channel, None, Content::reaction(event(seq), Reaction { is_added: true, emoji: &emoji }))
+        .await
 }
 
 /// Remove your reaction
@@ -169,16 +156,18 @@ pub(crate) async fn react(
     (status = 404, description = "There is no such message, or you are not a member.", body = Problem),
     (status = 409, description = "The message did not have your reaction.", body = Problem),
     (status = 422, description = "The reaction is not one emoji.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("seq" = u64, Path, description = "Number of the message."),
-    ("emoji" = String, Path, description = "The emoji."),
-), security(("access_token" = [])))]
-pub(crate) async fn unreact(
+))]
+pub(crate) async fn remove_reaction(
     caller: Caller,
     Path((channel, seq, emoji)): Path<(String, u64, String)>,
 ) -> Result<Json<Stored>, Problem> {
-    change(&caller, &channel, None, Content::reaction(event(seq), Reaction { is_added: false, emoji: &emoji })).await
+    change(
+        &caller,
+        &channel,
+        None,
+        Content::reaction(event(seq), Reaction { is_added: false, emoji: &emoji }),
+    )
+    .await
 }
 
 /// Pin a message
@@ -191,11 +180,8 @@ pub(crate) async fn unreact(
     (status = 404, description = "There is no such message, or you are not a member.", body = Problem),
     (status = 409, description = "The message was already pinned.", body = Problem),
     (status = 422, description = "There are too many pinned messages.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("seq" = u64, Path, description = "Number of the message."),
-), security(("access_token" = [])))]
-pub(crate) async fn pin(
+))]
+pub(crate) async fn pin_message(
     caller: Caller,
     Path((channel, seq)): Path<(String, u64)>,
 ) -> Result<Json<Stored>, Problem> {
@@ -208,11 +194,8 @@ pub(crate) async fn pin(
     (status = 403, description = "You may not unpin messages.", body = Problem),
     (status = 404, description = "There is no such message, or you are not a member.", body = Problem),
     (status = 409, description = "The message was not pinned.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("seq" = u64, Path, description = "Number of the message."),
-), security(("access_token" = [])))]
-pub(crate) async fn unpin(
+))]
+pub(crate) async fn unpin_message(
     caller: Caller,
     Path((channel, seq)): Path<(String, u64)>,
 ) -> Result<Json<Stored>, Problem> {

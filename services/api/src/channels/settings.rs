@@ -138,8 +138,11 @@ pub(crate) struct Details {
 #[utoipa::path(get, path = "/v1/channels/{channel}", tag = "channels", responses(
     (status = 200, description = "The channel.", body = Details),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
-), params(("channel" = String, Path, description = "Id of the channel.")), security(("access_token" = [])))]
-pub(crate) async fn get(caller: Caller, Path(channel): Path<String>) -> Result<Json<Details>, Problem> {
+))]
+pub(crate) async fn show_channel(
+    caller: Caller,
+    Path(channel): Path<String>,
+) -> Result<Json<Details>, Problem> {
     let channel = id(&channel)?;
     let found = caller.ask(frame::Describe { channel }).await?;
     Ok(Json(Details {
@@ -162,9 +165,8 @@ pub(crate) async fn get(caller: Caller, Path(channel): Path<String>) -> Result<J
     (status = 403, description = "You may not change these settings.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
     (status = 422, description = "A text is not allowed, or the channel is direct.", body = Problem),
-), params(("channel" = String, Path, description = "Id of the channel.")), request_body = Settings,
-security(("access_token" = [])))]
-pub(crate) async fn change(
+), request_body = Settings)]
+pub(crate) async fn change_channel(
     caller: Caller,
     Path(channel): Path<String>,
     Json(settings): Json<Settings>,
@@ -188,8 +190,11 @@ pub(crate) async fn change(
     (status = 403, description = "You are not an owner, or the channel is under a legal hold.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
     (status = 422, description = "The channel is direct.", body = Problem),
-), params(("channel" = String, Path, description = "Id of the channel."),), security(("access_token" = [])))]
-pub(crate) async fn delete(caller: Caller, Path(channel): Path<String>) -> Result<StatusCode, Problem> {
+))]
+pub(crate) async fn delete_channel(
+    caller: Caller,
+    Path(channel): Path<String>,
+) -> Result<StatusCode, Problem> {
     caller.ask(frame::CloseChannel { channel: id(&channel)? }).await?;
     tracing::info!(channel, user = %caller.bearer.user, device = %caller.bearer.device, "a group was deleted");
     Ok(StatusCode::NO_CONTENT)

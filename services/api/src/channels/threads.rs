@@ -43,8 +43,8 @@ pub(crate) struct Threads {
 /// Up to 200 are kept.
 #[utoipa::path(get, path = "/v1/threads", tag = "messages", responses(
     (status = 200, description = "All of them.", body = Threads),
-), security(("access_token" = [])))]
-pub(crate) async fn list(caller: Caller) -> Result<Json<Threads>, Problem> {
+))]
+pub(crate) async fn list_threads(caller: Caller) -> Result<Json<Threads>, Problem> {
     let threads = caller.ask(frame::Threads).await?.threads.into_iter().map(|thread| {
         let FollowedThread { channel, first, head, read, unread, mentions } = thread;
         let channel = channel.to_string();
@@ -60,11 +60,8 @@ pub(crate) async fn list(caller: Caller) -> Result<Json<Threads>, Problem> {
 #[utoipa::path(put, path = "/v1/channels/{channel}/messages/{seq}/thread/read", tag = "messages", responses(
     (status = 204, description = "You have read the thread at least up to this event."),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("seq" = u64, Path, description = "Number of the message that the thread begins with."),
-), request_body = ReadMark, security(("access_token" = [])))]
-pub(crate) async fn mark(
+), request_body = ReadMark)]
+pub(crate) async fn mark_thread_read(
     caller: Caller,
     Path((channel, first)): Path<(String, u64)>,
     Json(read): Json<ReadMark>,
@@ -80,11 +77,8 @@ pub(crate) async fn mark(
 /// You follow it again when you reply or are mentioned, and in a direct channel with its next reply.
 #[utoipa::path(delete, path = "/v1/threads/{channel}/{seq}", tag = "messages", responses(
     (status = 204, description = "You do not follow such a thread (any more)."),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("seq" = u64, Path, description = "Number of the message that the thread begins with."),
-), security(("access_token" = [])))]
-pub(crate) async fn unfollow(
+))]
+pub(crate) async fn unfollow_thread(
     caller: Caller,
     Path((channel, first)): Path<(String, u64)>,
 ) -> Result<StatusCode, Problem> {

@@ -45,12 +45,17 @@ pub(crate) struct Updates {
 }
 
 /// Which changes to wait for.
-#[derive(Deserialize)]
+#[derive(Deserialize, utoipa::IntoParams)]
 #[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
 pub(crate) struct Range {
+    /// The cursor of an earlier response.
     cursor: Option<String>,
+    /// Seconds to wait for a change. 0 by default.
+    #[param(maximum = 25)]
     #[serde(default)]
     wait: u64,
+    /// Makes you appear online. The answer has the presence of these users: up to 200 ids, with commas.
     presence: Option<String>,
 }
 
@@ -80,16 +85,14 @@ impl<S: Send + Sync> FromRequestParts<S> for Streaming {
 /// object, and its cursor as `id`; `Last-Event-ID` replaces `cursor`. The stream ends with an event `problem`, for
 /// instance when the token expires.
 #[utoipa::path(get, path = "/v1/updates", tag = "channels", responses(
-    (status = 200, description = "The changes; none if the time is over.", body = Updates),
+    (status = 200, description = "The changes; none if the time is over.", content((Updates = "application/json"), (String = "text/event-stream"))),
     (status = 400, description = "The cursor is malformed, or belongs to another user.", body = Problem),
     (status = 410, description = "The server was restored from a backup. Begin without `cursor`.", body = Problem),
 ), params(
-    ("cursor" = Option<String>, Query, description = "The cursor of an earlier response."),
-    ("wait" = Option<u64>, Query, maximum = 25, description = "Seconds to wait for a change, up to 25. 0 by default."),
-    ("presence" = Option<String>, Query,
-     description = "Makes you appear online. The answer has the presence of these users: up to 200 ids, with commas."),
-), security(("access_token" = [])))]
-pub(crate) async fn updates(
+    Range,
+    ("Last-Event-ID" = Option<String>, Header, description = "For a stream, it replaces `cursor`."),
+))]
+pub(crate) async fn read_updates(
     State(app): State<Arc<App>>,
     Verified(bearer): Verified,
     visitor: Visitor,

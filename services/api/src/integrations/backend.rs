@@ -11,7 +11,7 @@ use throng_wire::{Code, Tenant, UserId};
 use utoipa::ToSchema;
 
 use crate::app::App;
-use crate::app::extract::{Backend, Json, Query, id};
+use crate::app::extract::{Backend, Json, Query, id, time};
 use crate::app::scan::Scan;
 use crate::limits::{LISTED_CHANNELS, LISTING_FULL_STEPS_MAX, LISTING_STEPS_MAX, SUBJECT_BYTES_MAX};
 use crate::problem::Problem;
@@ -24,11 +24,12 @@ pub(crate) struct NewToken {
     #[schema(example = "customer-17")]
     subject: String,
     /// 16 hexadecimal digits, which each installation of your app draws once.
-    #[schema(example = "00112233aabbccdd")]
+    #[schema(pattern = "^[0-9a-f]{16}$", example = "00112233aabbccdd")]
     device: String,
-    /// When the user has last proved to you who they are, Unix seconds. `POST /v1/me/key-permit` needs a recent time.
-    #[schema(example = 1_790_000_000)]
-    auth_time: Option<u64>,
+    /// When the user has last proved to you who they are, Unix milliseconds. It becomes the claim `auth_time`, which must be
+    /// recent for `POST /v1/me/key-permit`.
+    #[schema(example = 1_790_000_000_000_u64)]
+    authenticated: Option<u64>,
 }
 
 /// A token for sessions and for HTTP.
@@ -51,11 +52,11 @@ impl AccessToken {
 #[utoipa::path(post, path = "/v1/service/tokens", tag = "backend", responses(
     (status = 200, description = "A token for the tenant of the service.", body = AccessToken),
     (status = 403, description = "This needs a service token, or the user was erased.", body = Problem),
-), request_body = NewToken, security(("access_token" = [])))]
+), request_body = NewToken)]
 pub(crate) async fn issue_token(
     State(app): State<Arc<App>>,
     Backend(service): Backend,
-    Json(NewToken { subject, device, auth_time }): Json<NewToken>,
+    Json(NewToken { subject, device, authenticated }): Json<NewToken>,
 ) -> Result<(Extension<UserId>, Json<AccessToken>), Problem> {
     let subject = subject.strip_prefix("sub:").unwrap_or(&subject);
     if !(1..=SUBJECT_BYTES_MAX).contains(&subject.len()) {
@@ -63,6 +64,7 @@ pub(crate) async fn issue_token(
     }
     let (_, user) = app.user_of_backend(service, app.host.user_of(subject)).await?;
     app.check_not_erased(Bearer { user, ..service }).await?;
+    let auth_time = authenticated.map(|ms| time("authenticated", ms)).transpose()?.map(|ms| ms.0 / 1_000);
     let token = app.host.issue_in(service.tenant, subject, id(&device)?, ACCESS_TOKEN_TIME, auth_time);
     Ok((Extension(user), AccessToken::json(token, user))) // the audit log names the user
 }
@@ -101,9 +103,11 @@ pub(crate) struct ChannelIds {
     epoch: u64,
 }
 
-#[derive(Deserialize)]
+#[derive(Deserialize, utoipa::IntoParams)]
 #[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
 pub(crate) struct Position {
+    /// `next` of the previous page.
     cursor: Option<String>,
 }
 
@@ -113,10 +117,8 @@ pub(crate) struct Position {
 #[utoipa::path(get, path = "/v1/service/channels", tag = "backend", responses(
     (status = 200, description = "One page.", body = ChannelIds),
     (status = 403, description = "This needs a service token.", body = Problem),
-), params(
-    ("cursor" = Option<String>, Query, description = "`next` of the previous page."),
-), security(("access_token" = [])))]
-pub(crate) async fn all_channels(
+), params(Position))]
+pub(crate) async fn list_tenant_channels(
     State(app): State<Arc<App>>,
     Backend(Bearer { tenant, .. }): Backend,
     Query(Position { cursor }): Query<Position>,

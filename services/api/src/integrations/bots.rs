@@ -124,7 +124,7 @@ pub(crate) struct Bots {
     (status = 201, description = "The bot exists, and has no key yet.", body = Profile),
     (status = 409, description = "The name is taken.", body = Problem),
     (status = 422, description = "A name is not allowed, or you have too many bots.", body = Problem),
-), request_body = NewBot, security(("access_token" = [])))]
+), request_body = NewBot)]
 pub(crate) async fn create_bot(
     State(app): State<Arc<App>>,
     Client(client): Client,
@@ -155,7 +155,7 @@ pub(crate) async fn create_bot(
 /// List your bots and their keys
 #[utoipa::path(get, path = "/v1/bots", tag = "bots", responses(
     (status = 200, description = "Your bots, in the order of their names.", body = Bots),
-), security(("access_token" = [])))]
+))]
 pub(crate) async fn list_bots(
     State(app): State<Arc<App>>,
     Verified(bearer): Verified,
@@ -176,7 +176,7 @@ pub(crate) async fn list_bots(
 #[utoipa::path(delete, path = "/v1/bots/{bot}", tag = "bots", responses(
     (status = 204, description = "The bot is deleted."),
     (status = 404, description = "You have no such bot.", body = Problem),
-), params(("bot" = String, Path, description = "Name or id of the bot.")), security(("access_token" = [])))]
+))]
 pub(crate) async fn delete_bot(
     State(app): State<Arc<App>>,
     Client(client): Client,
@@ -201,8 +201,7 @@ pub(crate) async fn delete_bot(
     (status = 401, description = "The access token is invalid, or the password is wrong.", body = Problem),
     (status = 404, description = "You have no such bot.", body = Problem),
     (status = 422, description = "No scope is given, or the bot has too many keys.", body = Problem),
-), params(("bot" = String, Path, description = "Name or id of the bot.")), request_body = NewKey,
-security(("access_token" = [])))]
+), request_body = NewKey)]
 pub(crate) async fn create_key(
     State(app): State<Arc<App>>,
     Client(client): Client,
@@ -236,10 +235,7 @@ pub(crate) async fn create_key(
     (status = 204, description = "The key is revoked."),
     (status = 404, description = "You have no such bot or key.", body = Problem),
     (status = 503, description = "Sessions may still be open. Repeat the request.", body = Problem),
-), params(
-    ("bot" = String, Path, description = "Name or id of the bot."),
-    ("key" = String, Path, description = "The `id` of the key."),
-), security(("access_token" = [])))]
+))]
 pub(crate) async fn revoke_key(
     State(app): State<Arc<App>>,
     Client(client): Client,
@@ -260,8 +256,8 @@ pub(crate) async fn revoke_key(
 #[utoipa::path(post, path = "/v1/bots/token", tag = "bots", responses(
     (status = 200, description = "A token whose device is the key.", body = AccessToken),
     (status = 403, description = "This needs a key with all scopes.", body = Problem),
-), security(("access_token" = [])))]
-pub(crate) async fn bot_token(
+))]
+pub(crate) async fn issue_bot_token(
     State(app): State<Arc<App>>,
     Verified(bearer): Verified,
     key: Option<Extension<UsedKey>>,

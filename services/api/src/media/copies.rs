@@ -41,9 +41,8 @@ pub(crate) struct Copies {
     (status = 403, description = "You may not send here.", body = Problem),
     (status = 404, description = "You are not a member, or cannot read such a message with files.", body = Problem),
     (status = 422, description = "You have 100 unsent files.", body = Problem),
-), params(("channel" = String, Path, description = "Id of the channel for the copies.")), request_body = Original,
-security(("access_token" = [])))]
-pub(crate) async fn copy(
+), request_body = Original)]
+pub(crate) async fn copy_files(
     caller: Caller,
     Path(to): Path<String>,
     Json(original): Json<Original>,

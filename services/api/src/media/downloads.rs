@@ -19,7 +19,7 @@ use super::now_s;
 use crate::app::App;
 use crate::app::allowances::Downloader;
 use crate::app::caller::Caller;
-use crate::app::extract::{Json, Path, id};
+use crate::app::extract::{Binary, Json, Path, id};
 use crate::limits::DOWNLOAD_URL_LIFE;
 use crate::problem::Problem;
 
@@ -62,11 +62,8 @@ pub(crate) struct FileLink {
 #[utoipa::path(get, path = "/v1/channels/{channel}/messages/{seq}/files", tag = "files", responses(
     (status = 200, description = "The URLs.", body = FileLinks),
     (status = 404, description = "You cannot read such a message, or it has no files.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("seq" = u64, Path, description = "Number of the message."),
-), security(("access_token" = [])))]
-pub(crate) async fn links(
+))]
+pub(crate) async fn list_file_links(
     caller: Caller,
     Path((channel, seq)): Path<(String, u64)>,
 ) -> Result<Json<FileLinks>, Problem> {
@@ -138,7 +135,19 @@ impl Caller {
     }
 }
 
-pub(crate) async fn download(
+/// Download a file
+///
+/// The URLs come from `GET /v1/channels/{channel}/messages/{seq}/files`.
+#[utoipa::path(get, path = "/v1/blobs/{grant}", tag = "files", responses(
+    (status = 200, description = "The file, with its own type.", content((Binary = "application/octet-stream"), (Binary = "*/*"))),
+    (status = 206, description = "The range.", content((Binary = "application/octet-stream"), (Binary = "*/*"))),
+    (status = 403, description = "The URL has expired.", body = Problem),
+    (status = 416, description = "The range is not within the file.", body = Problem),
+), params(
+    ("Range" = Option<String>, Header, description = "One range of bytes (RFC 9110 §14.2)."),
+    ("If-Range" = Option<String>, Header, description = "The `ETag` of the part that you have."),
+), security(()))]
+pub(crate) async fn download_file(
     State(app): State<Arc<App>>,
     Path(grant): Path<String>,
     headers: HeaderMap,

@@ -5,6 +5,7 @@
 //!   collector: feed ─► ListReleased ─► delete ─► Collected
 //! ```
 
+mod buffered;
 mod collector;
 pub(crate) mod copies;
 pub(crate) mod downloads;

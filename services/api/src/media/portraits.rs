@@ -16,12 +16,10 @@ use super::places::Writing;
 use super::uploads::Wishes;
 use crate::app::allowances::Downloader;
 use crate::app::caller::Caller;
-use crate::app::extract::{Client, Json, Path, Query, id, read_body};
+use crate::app::extract::{Binary, Client, Json, Path, Query, id, read_body};
 use crate::app::{App, finish};
 use crate::people::Profile;
 use crate::problem::Problem;
-
-pub(crate) const PATH: &str = "/v1/photos/{owner}/{photo}";
 
 const HEADERS: [(HeaderName, &str); 2] = [
     (HeaderName::from_static("cross-origin-resource-policy"), "cross-origin"),
@@ -35,9 +33,8 @@ const HEADERS: [(HeaderName, &str); 2] = [
     (status = 200, description = "Your profile with the photo.", body = Profile),
     (status = 413, description = "The photo is too large.", body = Problem),
     (status = 422, description = "The body is not a photo.", body = Problem),
-), request_body(content_type = "application/octet-stream", description = "The bytes of the photo."),
-security(("access_token" = [])))]
-pub(crate) async fn set_own(caller: Caller, body: Body) -> Result<Json<Profile>, Problem> {
+), request_body(content((Binary = "application/octet-stream")), description = "The bytes of the photo."))]
+pub(crate) async fn set_own_photo(caller: Caller, body: Body) -> Result<Json<Profile>, Problem> {
     let person = caller.app.person(caller.bearer).await?;
     finish(async move {
         let photo = caller.upload_portrait(person.user.profile(), body).await?;
@@ -49,8 +46,8 @@ pub(crate) async fn set_own(caller: Caller, body: Body) -> Result<Json<Profile>,
 /// Remove your photo
 #[utoipa::path(delete, path = "/v1/me/photo", tag = "people", responses(
     (status = 200, description = "Your profile without a photo.", body = Profile),
-), security(("access_token" = [])))]
-pub(crate) async fn remove_own(caller: Caller) -> Result<Json<Profile>, Problem> {
+))]
+pub(crate) async fn remove_own_photo(caller: Caller) -> Result<Json<Profile>, Problem> {
     replace_own(&caller, caller.app.person(caller.bearer).await?, None).await
 }
 
@@ -93,13 +90,21 @@ impl Caller {
     }
 }
 
-#[derive(Deserialize)]
+#[derive(Deserialize, utoipa::IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
 pub(crate) struct Place {
+    /// The tenant of the owner. 0 by default.
     #[serde(default)]
     tenant: u32,
 }
 
-pub(crate) async fn download(
+/// Download the photo of a person or a group
+#[utoipa::path(get, path = "/v1/photos/{owner}/{photo}", tag = "files", responses(
+    (status = 200, description = "The photo.", content((Binary = "application/octet-stream"), (Binary = "image/*"))),
+    (status = 404, description = "There is no such photo.", body = Problem),
+), params(Place), security(()))]
+pub(crate) async fn download_photo(
     State(app): State<Arc<App>>,
     Client(client): Client,
     Path((owner, photo)): Path<(String, String)>,

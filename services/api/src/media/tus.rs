@@ -3,23 +3,23 @@
 use std::sync::Arc;
 use std::time::{Duration, UNIX_EPOCH};
 
-use axum::Router;
 use axum::body::Body;
 use axum::extract::Request;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
 use axum::middleware::{Next, from_fn};
 use axum::response::{IntoResponse, Response};
-use axum::routing::{head, post};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use throng_media::Upload;
 use throng_wire::Code;
+use utoipa_axum::router::OpenApiRouter;
+use utoipa_axum::routes;
 
 use super::places::Writing;
 use super::uploads::{Wishes, no_upload};
 use super::{File, now_s};
 use crate::app::caller::Caller;
-use crate::app::extract::{Json, Path, id};
+use crate::app::extract::{Binary, Json, Path, id};
 use crate::app::{App, finish};
 use crate::problem::Problem;
 
@@ -34,14 +34,22 @@ pub(crate) const HEADERS: [HeaderName; 5] = [RESUMABLE, LENGTH, OFFSET, METADATA
 
 const VERSION: &str = "1.0.0";
 
-pub(crate) fn routes() -> Router<Arc<App>> {
-    let extensions = [("tus-extension", "creation,expiration,termination")];
-    let options = move || async move { (StatusCode::NO_CONTENT, extensions) };
-    Router::new()
-        .route("/v1/channels/{channel}/uploads", post(create).options(options))
-        .route("/v1/uploads/{upload}", head(offset).patch(append).delete(terminate))
+/// The header of every request but OPTIONS.
+#[derive(utoipa::IntoParams)]
+#[into_params(parameter_in = Header, names("Tus-Resumable"))]
+#[expect(dead_code, reason = "it describes what `check_version` reads")]
+struct Version(
+    /// Always `1.0.0`.
+    #[param(pattern = r"^1\.0\.0$", example = "1.0.0")]
+    String,
+);
+
+pub(crate) fn routes() -> OpenApiRouter<Arc<App>> {
+    OpenApiRouter::new()
+        .routes(routes!(create_upload, show_upload_options))
+        .routes(routes!(show_upload, append_to_upload, cancel_upload))
         .layer(from_fn(check_version))
-        .route("/v1/uploads/{upload}/file", post(file))
+        .routes(routes!(finish_upload))
 }
 
 async fn check_version(request: Request, next: Next) -> Response {
@@ -59,7 +67,29 @@ async fn check_version(request: Request, next: Next) -> Response {
     response
 }
 
-async fn create(
+/// List the extensions of tus
+#[utoipa::path(options, path = "/v1/channels/{channel}/uploads", tag = "files", responses(
+    (status = 204, description = "The headers have the answer.", headers(("Tus-Extension" = String), ("Tus-Version" = String))),
+), security(()))]
+async fn show_upload_options() -> impl IntoResponse {
+    (StatusCode::NO_CONTENT, [("tus-extension", "creation,expiration,termination")])
+}
+
+/// Begin a resumable upload
+///
+/// This is tus 1.0.0, for which most languages have a client. `Location` is relative, and ends with the upload's name.
+#[utoipa::path(post, path = "/v1/channels/{channel}/uploads", tag = "files", responses(
+    (status = 201, description = "The upload awaits its bytes.", headers(("Location" = String), ("Upload-Expires" = String))),
+    (status = 403, description = "You may not send here.", body = Problem),
+    (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
+    (status = 413, description = "The file is too large.", body = Problem),
+), params(
+    Version,
+    ("Upload-Length" = u64, Header, description = "The size of the file in bytes."),
+    ("Upload-Metadata" = Option<String>, Header,
+     description = "`filename` and its value in base64, and `as_file`, with a comma between them."),
+))]
+async fn create_upload(
     caller: Caller,
     Path(channel): Path<String>,
     headers: HeaderMap,
@@ -70,14 +100,26 @@ async fn create(
     Ok((StatusCode::CREATED, [(header::LOCATION, location)], progress(&upload, 0)).into_response())
 }
 
-async fn offset(caller: Caller, Path(upload): Path<String>) -> Result<Response, Problem> {
+/// Ask how far an upload is
+#[utoipa::path(head, path = "/v1/uploads/{upload}", tag = "files", responses(
+    (status = 200, description = "The headers have the answer.", headers(("Upload-Offset" = u64), ("Upload-Length" = u64))),
+    (status = 404, description = "You have no such upload, or it has ended."),
+), params(Version))]
+async fn show_upload(caller: Caller, Path(upload): Path<String>) -> Result<Response, Problem> {
     let upload = caller.find_upload(&upload).await?;
     let offset =
         caller.app.files()?.media.offset(&upload).await.map_err(|error| caller.app.problem_of(error))?;
     Ok(progress(&upload, offset).into_response())
 }
 
-async fn append(
+/// Send bytes of an upload
+#[utoipa::path(patch, path = "/v1/uploads/{upload}", tag = "files", responses(
+    (status = 204, description = "The bytes up to `Upload-Offset` are stored.", headers(("Upload-Offset" = u64))),
+    (status = 404, description = "You have no such upload, or it has ended.", body = Problem),
+    (status = 409, description = "The upload is at another offset.", body = Problem),
+), params(Version, ("Upload-Offset" = u64, Header, description = "The number of bytes that are stored already.")),
+request_body(content((Binary = "application/offset+octet-stream"))))]
+async fn append_to_upload(
     caller: Caller,
     Path(upload): Path<String>,
     headers: HeaderMap,
@@ -98,13 +140,24 @@ async fn append(
     .await
 }
 
-async fn terminate(caller: Caller, Path(upload): Path<String>) -> Result<StatusCode, Problem> {
+/// Give up an upload
+#[utoipa::path(delete, path = "/v1/uploads/{upload}", tag = "files", responses(
+    (status = 204, description = "Its bytes will be deleted."),
+    (status = 404, description = "You have no such upload, or it has ended.", body = Problem),
+), params(Version))]
+async fn cancel_upload(caller: Caller, Path(upload): Path<String>) -> Result<StatusCode, Problem> {
     let blob = caller.find_upload(&upload).await?.blob;
     caller.release(blob.channel, blob.id).await.map(|()| StatusCode::NO_CONTENT)
 }
 
-/// Finishes an upload. tus has no place for an answer, so this is a separate request.
-async fn file(caller: Caller, Path(upload): Path<String>) -> Result<Json<File>, Problem> {
+/// Finish an upload
+///
+/// tus has no place for an answer, so this is a separate request. Put its answer into `files` of a message.
+#[utoipa::path(post, path = "/v1/uploads/{upload}/file", tag = "files", responses(
+    (status = 200, description = "The file is stored.", body = File),
+    (status = 404, description = "You have no such upload, or it has ended.", body = Problem),
+))]
+async fn finish_upload(caller: Caller, Path(upload): Path<String>) -> Result<Json<File>, Problem> {
     let upload = caller.find_upload(&upload).await?;
     let writing = Writing::begin(&caller).await?;
     finish(async move { caller.finish_upload(&upload, &writing).await.map(Json) }).await

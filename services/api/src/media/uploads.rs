@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use axum::body::{Body, Bytes, HttpBody};
-use axum::http::StatusCode;
+use axum::http::{HeaderMap, StatusCode, header};
 use futures_util::{Stream, StreamExt, TryStreamExt, stream};
 use serde::Deserialize;
 use throng_media::limits::WHOLE_BYTES_MAX;
@@ -17,7 +17,7 @@ use super::places::{Writing, busy};
 use super::{File, now_s};
 use crate::app::caller::Caller;
 use crate::app::counters::FileEvent;
-use crate::app::extract::{Json, Path, Query, id};
+use crate::app::extract::{Binary, Json, Path, Query, id};
 use crate::app::finish;
 use crate::limits::{
     SMALL_FILE_BYTES_MAX, UPLOAD_BODY_TIME_MAX, UPLOAD_BYTES_PER_S_MIN, UPLOAD_LIFE, UPLOAD_LOGIN_EVERY,
@@ -25,44 +25,53 @@ use crate::limits::{
 };
 use crate::problem::Problem;
 
-#[derive(Default, Deserialize)]
+#[derive(Default, Deserialize, utoipa::IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
 pub(crate) struct Wishes {
+    /// Its name. Folders are removed, and it is cut to 128 bytes.
     pub(super) name: Option<String>,
+    /// Keep every byte of a picture, and make no thumbnail.
     #[serde(default)]
     pub(super) as_file: bool,
 }
 
 /// Upload a file
 ///
-/// The body is the file, up to 32 MiB. Larger ones need a resumable upload. A picture loses its position, and a sound JPEG,
-/// PNG, GIF or WebP gets a thumbnail. Put the answer into `files` of a message within a day.
+/// The body is the file, or a form with the file as its only field, up to 32 MiB. Larger ones need a resumable upload. A
+/// picture loses its position, and a sound JPEG, PNG, GIF or WebP gets a thumbnail. Put the answer into
+/// `files` of a message within a day.
 #[utoipa::path(post, path = "/v1/channels/{channel}/files", tag = "files", responses(
     (status = 201, description = "The file is stored.", body = File),
     (status = 403, description = "You may not send here.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
     (status = 413, description = "The file is too large.", body = Problem),
     (status = 422, description = "The file is empty or a picture whose position cannot be removed, or you have 100 unsent files.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("name" = Option<String>, Query, description = "Its name. Folders are removed, and it is cut to 128 bytes."),
-    ("as_file" = Option<bool>, Query, description = "Keep every byte of a picture, and make no thumbnail."),
-), request_body(content_type = "application/octet-stream", description = "The bytes of the file."),
-security(("access_token" = [])))]
-pub(crate) async fn upload(
+), params(Wishes), request_body(content((Binary = "application/octet-stream")), description = "The bytes of the file."))]
+pub(crate) async fn upload_file(
     caller: Caller,
     Path(channel): Path<String>,
-    Query(wishes): Query<Wishes>,
+    Query(mut wishes): Query<Wishes>,
+    headers: HeaderMap,
     body: Body,
 ) -> Result<(StatusCode, Json<File>), Problem> {
-    let no_length =
-        || Problem::new(Code::PROTOCOL, "Send Content-Length.").with_status(StatusCode::LENGTH_REQUIRED);
     let channel = id(&channel)?;
-    let size = body.size_hint().exact().ok_or_else(no_length)?;
-    if size > SMALL_FILE_BYTES_MAX {
-        return Err(Problem::new(Code::BODY_TOO_LARGE, "A file above 32 MiB needs a resumable upload."));
+    let kind = headers.get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok()).unwrap_or_default();
+    let is_form = kind.to_ascii_lowercase().starts_with("multipart/form-data");
+    if body.size_hint().lower() > SMALL_FILE_BYTES_MAX {
+        return Err(too_large());
     }
     let writing = Writing::begin(&caller).await?;
     finish(async move {
+        let buffered;
+        let (size, body) = match body.size_hint().exact().filter(|_| !is_form) {
+            Some(size) => (size, body),
+            None => {
+                buffered = caller.buffer(body, is_form).await?;
+                wishes.name = wishes.name.or_else(|| buffered.name.clone());
+                (buffered.bytes.len() as u64, buffered.bytes.clone().into())
+            }
+        };
         let upload = caller.begin_upload(channel, size, wishes).await?;
         let stored = caller.store_upload(&upload, body, &writing).await;
         if stored.is_err() {
@@ -78,11 +87,8 @@ pub(crate) async fn upload(
 /// To remove a file that was sent, delete its message.
 #[utoipa::path(delete, path = "/v1/channels/{channel}/files/{file}", tag = "files", responses(
     (status = 204, description = "You have no such unsent file (any more)."),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("file" = String, Path, description = "Id of the file."),
-), security(("access_token" = [])))]
-pub(crate) async fn give_up(
+))]
+pub(crate) async fn give_up_file(
     caller: Caller,
     Path((channel, file)): Path<(String, String)>,
 ) -> Result<StatusCode, Problem> {
@@ -130,16 +136,15 @@ impl Caller {
         body: Body,
         writing: &Writing,
     ) -> Result<File, Problem> {
-        let too_slow = || Err(busy("The file came too slowly. Try again, or use a resumable upload."));
         if upload.size > WHOLE_BYTES_MAX {
             let is_whole = self.append(upload, 0, body).await? == upload.size;
-            return if is_whole { self.finish_upload(upload, writing).await } else { too_slow() };
+            return if is_whole { self.finish_upload(upload, writing).await } else { Err(too_slow()) };
         }
         // The size is the length of the body, so there are no more bytes than that.
         let bytes = self.read(body).map_ok(Vec::from).try_concat().await;
         let bytes = bytes.map_err(|error| self.app.problem_of(error))?;
         if bytes.len() as u64 != upload.size {
-            return too_slow();
+            return Err(too_slow());
         }
         self.finish_with(upload, writing, self.app.files()?.media.store_whole(upload, bytes.into())).await
     }
@@ -152,7 +157,7 @@ impl Caller {
 
     /// Returns a body up to where it is cut off, is too slow, or has had its turn. It fails if the login ends, because a thief could otherwise hold
     /// back a body until then.
-    fn read(&self, body: Body) -> impl Stream<Item = Result<Bytes, Error>> {
+    pub(super) fn read(&self, body: Body) -> impl Stream<Item = Result<Bytes, Error>> {
         let began = Instant::now();
         let body = body.into_data_stream();
         stream::try_unfold((body, 0, began), move |(mut body, bytes, mut checked)| async move {
@@ -226,6 +231,14 @@ impl Caller {
     pub(crate) async fn release(&self, channel: ChannelId, blob: BlobId) -> Result<(), Problem> {
         self.ask(ReleaseBlob { channel, blob }).await.map(drop)
     }
+}
+
+pub(super) fn too_large() -> Problem {
+    Problem::new(Code::BODY_TOO_LARGE, "A file above 32 MiB needs a resumable upload.")
+}
+
+pub(super) fn too_slow() -> Problem {
+    busy("The file came too slowly. Try again, or use a resumable upload.")
 }
 
 pub(super) fn no_upload() -> Problem {

@@ -17,14 +17,17 @@ use crate::problem::Problem;
 #[derive(Default, Serialize, ToSchema)]
 pub(crate) struct Colleagues {
     users: Vec<Profile>,
-    /// Whether there are more, for `after` with the last name.
-    more: bool,
+    /// The `cursor` of the next page, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    next: Option<String>,
 }
 
-#[derive(Deserialize)]
+#[derive(Deserialize, utoipa::IntoParams)]
 #[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
 pub(crate) struct Position {
-    after: Option<String>,
+    /// The `next` of the previous page.
+    cursor: Option<String>,
 }
 
 /// List your colleagues
@@ -33,21 +36,22 @@ pub(crate) struct Position {
 /// have signed up in that way.
 #[utoipa::path(get, path = "/v1/colleagues", tag = "people", responses(
     (status = 200, description = "Up to 200 people.", body = Colleagues),
-    (status = 422, description = "`after` is not a name.", body = Problem),
-), params(("after" = Option<String>, Query, description = "The last name of the page before.")), security(("access_token" = [])))]
+    (status = 422, description = "The cursor is not the `next` of a page.", body = Problem),
+), params(Position))]
 pub(crate) async fn list_colleagues(
     State(app): State<Arc<App>>,
     Verified(bearer): Verified,
-    Query(Position { after }): Query<Position>,
+    Query(Position { cursor }): Query<Position>,
 ) -> Result<Json<Colleagues>, Problem> {
     let user = app.person(bearer).await?.user;
-    let after = after.as_deref().map(Name::parse).transpose()?;
+    let after = cursor.as_deref().filter(|it| !it.is_empty()).map(Name::parse).transpose()?;
     if !app.is_colleague(user).await? {
         return Ok(Json(Colleagues::default()));
     }
     let after = after.as_ref().map_or("", Name::as_str);
     let people = app.store().await?.people_after(after, COLLEAGUES_PAGE + 1).await?;
-    let more = people.len() > COLLEAGUES_PAGE as usize;
+    let has_more = people.len() > COLLEAGUES_PAGE as usize;
+    let next = has_more.then(|| people[COLLEAGUES_PAGE as usize - 1].name.clone());
     let users = people.into_iter().take(COLLEAGUES_PAGE as usize).map(Profile::from).collect();
-    Ok(Json(Colleagues { users, more }))
+    Ok(Json(Colleagues { users, next }))
 }

@@ -38,8 +38,8 @@ pub(crate) struct Pending {
 /// List your contacts
 #[utoipa::path(get, path = "/v1/me/contacts", tag = "people", responses(
     (status = 200, description = "Your contacts.", body = People),
-), security(("access_token" = [])))]
-pub(crate) async fn list(caller: Caller) -> Result<Json<People>, Problem> {
+))]
+pub(crate) async fn list_contacts(caller: Caller) -> Result<Json<People>, Problem> {
     people(&caller, PeopleList::Contacts).await
 }
 
@@ -74,10 +74,8 @@ async fn set_listed(caller: &Caller, list: PeopleList, user: UserId, is_listed: 
     (status = 204, description = "The user is one of your contacts."),
     (status = 404, description = "The id is nil.", body = Problem),
     (status = 422, description = "You have 1,000 contacts.", body = Problem),
-), params(
-    ("user" = String, Path, description = "Id of the user."),
-), security(("access_token" = [])))]
-pub(crate) async fn add(caller: Caller, Path(contact): Path<String>) -> Result<StatusCode, Problem> {
+))]
+pub(crate) async fn add_contact(caller: Caller, Path(contact): Path<String>) -> Result<StatusCode, Problem> {
     let user = caller.bearer.user;
     let contact = id(&contact)?;
     set_listed(&caller, PeopleList::Contacts, contact, true).await?;
@@ -100,10 +98,11 @@ async fn open_chat(caller: &Caller, contact: UserId) -> Result<(), Problem> {
 /// Remove a contact
 #[utoipa::path(delete, path = "/v1/me/contacts/{user}", tag = "people", responses(
     (status = 204, description = "The user is not one of your contacts."),
-), params(
-    ("user" = String, Path, description = "Id of the user."),
-), security(("access_token" = [])))]
-pub(crate) async fn remove(caller: Caller, Path(contact): Path<String>) -> Result<StatusCode, Problem> {
+))]
+pub(crate) async fn remove_contact(
+    caller: Caller,
+    Path(contact): Path<String>,
+) -> Result<StatusCode, Problem> {
     set_listed(&caller, PeopleList::Contacts, id(&contact)?, false).await?;
     Ok(StatusCode::NO_CONTENT)
 }
@@ -111,8 +110,8 @@ pub(crate) async fn remove(caller: Caller, Path(contact): Path<String>) -> Resul
 /// List the people you have blocked
 #[utoipa::path(get, path = "/v1/me/blocks", tag = "people", responses(
     (status = 200, description = "The people you have blocked.", body = People),
-), security(("access_token" = [])))]
-pub(crate) async fn blocked(caller: Caller) -> Result<Json<People>, Problem> {
+))]
+pub(crate) async fn list_blocks(caller: Caller) -> Result<Json<People>, Problem> {
     people(&caller, PeopleList::Blocked).await
 }
 
@@ -126,10 +125,8 @@ pub(crate) async fn blocked(caller: Caller) -> Result<Json<People>, Problem> {
     (status = 204, description = "The user is blocked."),
     (status = 404, description = "The id is nil, or your own.", body = Problem),
     (status = 422, description = "You have blocked 1,000 people.", body = Problem),
-), params(
-    ("user" = String, Path, description = "Id of the user."),
-), security(("access_token" = [])))]
-pub(crate) async fn block(caller: Caller, Path(other): Path<String>) -> Result<Response, Problem> {
+))]
+pub(crate) async fn block_user(caller: Caller, Path(other): Path<String>) -> Result<Response, Problem> {
     let other = id(&other)?;
     if caller.bearer.user == other {
         return Err(Problem::new(Code::NOT_FOUND, "You cannot block yourself."));
@@ -162,10 +159,8 @@ async fn block_bots_in_chats(caller: &Caller, owner: UserId) -> Result<(), Probl
 #[utoipa::path(delete, path = "/v1/me/blocks/{user}", tag = "people", responses(
     (status = 202, description = "The change is stored. The server completes it by itself.", body = Pending),
     (status = 204, description = "The user is not blocked."),
-), params(
-    ("user" = String, Path, description = "Id of the user."),
-), security(("access_token" = [])))]
-pub(crate) async fn unblock(caller: Caller, Path(other): Path<String>) -> Result<Response, Problem> {
+))]
+pub(crate) async fn unblock_user(caller: Caller, Path(other): Path<String>) -> Result<Response, Problem> {
     let other = id(&other)?;
     match caller.bearer.user == other {
         true => Ok(StatusCode::NO_CONTENT.into_response()),

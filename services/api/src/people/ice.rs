@@ -39,8 +39,8 @@ pub(crate) struct IceServer {
 /// Get the STUN and TURN servers for a call
 #[utoipa::path(get, path = "/v1/ice", tag = "calls", responses(
     (status = 200, description = "The servers, with credentials for you.", body = IceConfiguration),
-), security(("access_token" = [])))]
-pub(crate) async fn configuration(State(app): State<Arc<App>>, caller: Caller) -> Json<IceConfiguration> {
+))]
+pub(crate) async fn show_ice_servers(State(app): State<Arc<App>>, caller: Caller) -> Json<IceConfiguration> {
     let options = &app.calls;
     let expires_in = TURN_CREDENTIAL_LIFE.as_secs();
     // coturn counts its quota of each user by the part after the colon.

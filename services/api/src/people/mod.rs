@@ -123,18 +123,23 @@ pub(crate) struct Profiles {
 }
 
 /// The users to look up, by name or by id.
-#[derive(Deserialize)]
+#[derive(Deserialize, utoipa::IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
 pub(crate) struct Wanted {
+    /// The exact name of one user.
     name: Option<String>,
+    /// Up to 100 ids, separated by commas.
     ids: Option<String>,
+    /// A part of a name or display name. You get the best 20.
     q: Option<String>,
 }
 
 /// Get your own profile
 #[utoipa::path(get, path = "/v1/me", tag = "people", responses(
     (status = 200, description = "Your profile.", body = Profile),
-), security(("access_token" = [])))]
-pub(crate) async fn me(
+))]
+pub(crate) async fn show_me(
     State(app): State<Arc<App>>,
     Verified(bearer): Verified,
 ) -> Result<Json<Profile>, Problem> {
@@ -153,7 +158,7 @@ pub(crate) async fn me(
     (status = 403, description = "You have chosen your name already.", body = Problem),
     (status = 409, description = "The name is taken.", body = Problem),
     (status = 422, description = "The name, the display name or the status is not allowed.", body = Problem),
-), request_body = ProfileChange, security(("access_token" = [])))]
+), request_body = ProfileChange)]
 pub(crate) async fn change_me(
     State(app): State<Arc<App>>,
     Verified(bearer): Verified,
@@ -201,12 +206,8 @@ async fn choose_name(store: &Store, person: &mut Person, name: &Name) -> Result<
     (status = 200, description = "The profiles that were found.", body = Profiles),
     (status = 400, description = "Not exactly one parameter is given, or an id is malformed.", body = Problem),
     (status = 422, description = "More than 100 ids.", body = Problem),
-), params(
-    ("name" = Option<String>, Query, description = "The exact name of one user."),
-    ("ids" = Option<String>, Query, description = "Up to 100 ids, separated by commas."),
-    ("q" = Option<String>, Query, description = "A part of a name or display name. You get the best 20."),
-), security(("access_token" = [])))]
-pub(crate) async fn find(
+), params(Wanted))]
+pub(crate) async fn find_users(
     State(app): State<Arc<App>>,
     Verified(bearer): Verified,
     Query(wanted): Query<Wanted>,

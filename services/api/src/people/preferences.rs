@@ -11,7 +11,7 @@ use throng_runtime::unix_millis;
 use throng_wire::{Code, ServerTs, UserId, frame};
 use utoipa::ToSchema;
 
-use crate::app::extract::{Json, Verified};
+use crate::app::extract::{Json, Verified, time};
 use crate::app::{App, finish};
 use crate::limits::{PREFERENCE_BYTES_MAX, PREFERENCE_NAME_MAX, PREFERENCES_MAX};
 use crate::problem::Problem;
@@ -24,9 +24,6 @@ const QUIET_UNTIL: &str = "quiet_until";
 
 /// The name under which `working_hours` is stored.
 const WORKING_HOURS: &str = "working_hours";
-
-/// The highest `quiet_until`: the largest integer that is exact in JavaScript.
-const QUIET_UNTIL_MAX: u64 = (1 << 53) - 1;
 
 /// Names of the app's settings begin with this in the database.
 const APP: &str = "app.";
@@ -84,10 +81,11 @@ pub(crate) struct UserSettings {
 
 /// Changes of settings. Those that are missing stay as they are.
 #[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct UserSettingsChange {
     #[serde(default)]
     read_receipts: Option<bool>,
-    /// Unix milliseconds. 0 means off, and the highest value, 2^53 - 1, means until you switch it off.
+    /// Unix milliseconds. 0 means off, and 2^53 - 1 means until you switch it off.
     #[serde(default)]
     quiet_until: Option<u64>,
     working_hours: Option<WorkingHours>,
@@ -125,12 +123,7 @@ impl UserSettingsChange {
         }
         let shown = self.read_receipts.map(|shown| Ok((READ_RECEIPTS.to_owned(), Some(shown.to_string()))));
         let quiet = self.quiet_until.map(|until| {
-            if until > QUIET_UNTIL_MAX {
-                return Err(Problem::new(
-                    Code::LIMIT,
-                    format!("{QUIET_UNTIL} is at most {QUIET_UNTIL_MAX}."),
-                ));
-            }
+            time(QUIET_UNTIL, until)?;
             Ok((QUIET_UNTIL.to_owned(), (until > 0).then(|| until.to_string())))
         });
         let hours = self.working_hours.as_ref().map(|hours| {
@@ -159,8 +152,8 @@ impl UserSettingsChange {
 /// Get your settings
 #[utoipa::path(get, path = "/v1/me/settings", tag = "people", responses(
     (status = 200, description = "Your settings.", body = UserSettings),
-), security(("access_token" = [])))]
-pub(crate) async fn get(
+))]
+pub(crate) async fn show_settings(
     State(app): State<Arc<App>>,
     Verified(bearer): Verified,
 ) -> Result<Json<UserSettings>, Problem> {
@@ -175,8 +168,8 @@ pub(crate) async fn get(
 #[utoipa::path(patch, path = "/v1/me/settings", tag = "people", responses(
     (status = 200, description = "All your settings.", body = UserSettings),
     (status = 422, description = "A name or value is not allowed, or there are more than 100.", body = Problem),
-), request_body = UserSettingsChange, security(("access_token" = [])))]
-pub(crate) async fn change(
+), request_body = UserSettingsChange)]
+pub(crate) async fn change_settings(
     State(app): State<Arc<App>>,
     Verified(bearer): Verified,
     Json(change): Json<UserSettingsChange>,

@@ -66,10 +66,11 @@ impl Presence {
 #[utoipa::path(get, path = "/v1/presence/{user}", tag = "people", responses(
     (status = 200, description = "What you may know.", body = Presence),
     (status = 400, description = "The id is malformed.", body = Problem),
-), params(
-    ("user" = String, Path, description = "Id of the user."),
-), security(("access_token" = [])))]
-pub(crate) async fn of_user(caller: Caller, Path(user): Path<String>) -> Result<Json<Presence>, Problem> {
+))]
+pub(crate) async fn show_presence(
+    caller: Caller,
+    Path(user): Path<String>,
+) -> Result<Json<Presence>, Problem> {
     let user: UserId = id(&user)?;
     for channel in ChannelId::of_pair(caller.bearer.tenant, caller.bearer.user, user) {
         let states = match caller.ask(frame::Online { channel, users: vec![user] }).await {
@@ -92,10 +93,8 @@ pub(crate) async fn of_user(caller: Caller, Path(user): Path<String>) -> Result<
     (status = 400, description = "An id is malformed.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
     (status = 422, description = "There are too many users.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-), request_body = PresenceQuery, security(("access_token" = [])))]
-pub(crate) async fn of_members(
+), request_body = PresenceQuery)]
+pub(crate) async fn list_presence(
     caller: Caller,
     Path(channel): Path<String>,
     Json(asked): Json<PresenceQuery>,

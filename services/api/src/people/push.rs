@@ -28,11 +28,15 @@ pub(crate) struct PushKey {
 
 /// Where a device gets notifications: the JSON of a browser's `PushSubscription`, `app` and `token`, or only a `token`.
 #[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct NewSubscription {
     /// URL of the browser's push service.
     #[schema(example = "https://push.example/send/abc")]
     endpoint: Option<String>,
     keys: Option<BrowserKeys>,
+    /// Browsers add it. It is ignored.
+    #[serde(rename = "expirationTime")]
+    _expiration_time: Option<f64>,
     /// Set it if `endpoint` is from UnifiedPush. The device then also gets badges and removals.
     unified_push: Option<bool>,
     /// The name that the operator has given to your app for APNs or FCM.
@@ -43,6 +47,7 @@ pub(crate) struct NewSubscription {
 
 /// Keys of a browser.
 #[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct BrowserKeys {
     /// Public key, base64url.
     p256dh: String,
@@ -54,8 +59,8 @@ pub(crate) struct BrowserKeys {
 #[utoipa::path(get, path = "/v1/push", tag = "push", responses(
     (status = 200, description = "The public key of this server.", body = PushKey),
     (status = 503, description = "This server sends no notifications.", body = Problem),
-))]
-pub(crate) async fn key(State(app): State<Arc<App>>) -> Result<Json<PushKey>, Problem> {
+), security(()))]
+pub(crate) async fn show_push_key(State(app): State<Arc<App>>) -> Result<Json<PushKey>, Problem> {
     Ok(Json(PushKey { public_key: push_of(&app)?.public_key.clone() }))
 }
 
@@ -69,8 +74,8 @@ pub(crate) async fn key(State(app): State<Arc<App>>) -> Result<Json<PushKey>, Pr
     (status = 400, description = "The subscription is incomplete.", body = Problem),
     (status = 403, description = "The server does not use this push service.", body = Problem),
     (status = 503, description = "This server sends no notifications.", body = Problem),
-), request_body = NewSubscription, security(("access_token" = [])))]
-pub(crate) async fn subscribe(
+), request_body = NewSubscription)]
+pub(crate) async fn subscribe_to_push(
     caller: Caller,
     Json(new): Json<NewSubscription>,
 ) -> Result<StatusCode, Problem> {
@@ -81,8 +86,8 @@ pub(crate) async fn subscribe(
 /// End notifications on this device
 #[utoipa::path(delete, path = "/v1/devices/self/push", tag = "push", responses(
     (status = 204, description = "This device gets no more notifications."),
-), security(("access_token" = [])))]
-pub(crate) async fn unsubscribe(caller: Caller) -> Result<StatusCode, Problem> {
+))]
+pub(crate) async fn unsubscribe_from_push(caller: Caller) -> Result<StatusCode, Problem> {
     set(&caller, None).await
 }
 

@@ -42,7 +42,7 @@ use crate::random::random_bytes;
     (status = 202, description = "The erasure has begun. The server completes it by itself."),
     (status = 401, description = "The access token is invalid, or the password is wrong.", body = Problem),
     (status = 409, description = "You are the only admin.", body = Problem),
-), request_body = Confirmation, security(("access_token" = [])))]
+), request_body = Confirmation)]
 pub(crate) async fn erase_me(
     State(app): State<Arc<App>>,
     Client(client): Client,
@@ -75,11 +75,18 @@ pub(crate) async fn begin(app: Arc<App>, actor: UserId, user: UserId) -> Result<
     .await
 }
 
+/// Whether an erasure is complete.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+enum ErasureStage {
+    Erasing,
+    Erased,
+}
+
 /// The state of an erasure.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct ErasureState {
-    /// `erasing` or `erased`.
-    state: &'static str,
+    state: ErasureStage,
     /// Up to 256 channels in which a legal hold keeps the user's messages. They are erased when it ends.
     held: Vec<String>,
 }
@@ -92,7 +99,7 @@ pub(crate) struct ErasureState {
     (status = 202, description = "The erasure has begun. The server completes it by itself."),
     (status = 403, description = "This needs a service token, or the user has an account.", body = Problem),
     (status = 429, description = "100 erasures of your tenant have not finished yet.", body = Problem),
-), params(("user" = String, Path, description = "Id, or `sub:SUBJECT`.")), security(("access_token" = [])))]
+))]
 pub(crate) async fn erase_user(
     State(app): State<Arc<App>>,
     Backend(service): Backend,
@@ -112,7 +119,7 @@ pub(crate) async fn erase_user(
     (status = 200, description = "The state.", body = ErasureState),
     (status = 403, description = "This needs a service token, or the user has an account.", body = Problem),
     (status = 404, description = "No erasure has begun.", body = Problem),
-), params(("user" = String, Path, description = "Id, or `sub:SUBJECT`.")), security(("access_token" = [])))]
+))]
 pub(crate) async fn show_erasure(
     State(app): State<Arc<App>>,
     Backend(service): Backend,
@@ -121,7 +128,11 @@ pub(crate) async fn show_erasure(
     let of = app.user_of_backend(service, app.user_id(&user)?).await?;
     let store = app.store().await?;
     let none = || Problem::new(Code::NOT_FOUND, "No erasure of this user has begun.");
-    let state = if store.is_erased(of).await?.ok_or_else(none)? { "erased" } else { "erasing" };
+    let state = if store.is_erased(of).await?.ok_or_else(none)? {
+        ErasureStage::Erased
+    } else {
+        ErasureStage::Erasing
+    };
     let held = store.erasure_channels(of, ChannelState::Held, ChannelId::NIL).await?;
     Ok(Json(ErasureState { state, held: held.iter().map(|it| it.0.to_string()).collect() }))
 }

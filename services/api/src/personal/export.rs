@@ -25,7 +25,7 @@ use crate::accounts::links::{SecretLink, link_ended};
 use crate::app::App;
 use crate::app::allowances::Downloader;
 use crate::app::caller::Caller;
-use crate::app::extract::{Client, Json, Path, Verified};
+use crate::app::extract::{Binary, Client, Json, Path, Verified};
 use crate::app::scan::Scan;
 use crate::channels::events::Event;
 use crate::limits::{EXPORT_ENTRIES_MAX, EXPORT_LINK_LIFE};
@@ -39,7 +39,7 @@ use crate::problem::Problem;
 #[utoipa::path(post, path = "/v1/me/export", tag = "accounts", responses(
     (status = 200, description = "Where to download it.", body = SecretLink),
     (status = 401, description = "The access token is invalid, or the password is wrong.", body = Problem),
-), request_body = Confirmation, security(("access_token" = [])))]
+), request_body = Confirmation)]
 pub(crate) async fn export_me(
     State(app): State<Arc<App>>,
     Client(client): Client,
@@ -52,8 +52,14 @@ pub(crate) async fn export_me(
         .map(Json)
 }
 
-/// After a failure, the connection ends without the last chunk, so no client takes the archive for complete.
-pub(crate) async fn download(
+/// Download an export
+///
+/// The link works once. After a failure, the connection ends without the last chunk, so no client takes the archive for complete.
+#[utoipa::path(get, path = "/v1/exports/{code}", tag = "people", responses(
+    (status = 200, description = "A ZIP archive.", content((Binary = "application/octet-stream"), (Binary = "application/zip"))),
+    (status = 410, description = "The link was used, or has expired.", body = Problem),
+), security(()))]
+pub(crate) async fn download_export(
     State(app): State<Arc<App>>,
     Client(client): Client,
     Path(code): Path<String>,

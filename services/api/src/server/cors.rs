@@ -31,6 +31,11 @@ pub(crate) fn allow(origins: Vec<String>, discovery: Arc<Discovery>, routes: Rou
         header::IF_NONE_MATCH,
         HeaderName::from_static("last-event-id"),
         HeaderName::from_static("idempotency-key"),
+        // Pages with tracing add these to all their requests (W3C Trace Context and Baggage, Sentry).
+        HeaderName::from_static("traceparent"),
+        HeaderName::from_static("tracestate"),
+        HeaderName::from_static("baggage"),
+        HeaderName::from_static("sentry-trace"),
     ];
     let layer = CorsLayer::new()
         .allow_origin(AllowOrigin::predicate(move |origin, _| predicate(origin)))

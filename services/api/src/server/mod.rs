@@ -3,6 +3,7 @@
 mod chat_app;
 mod cors;
 mod docs;
+mod document;
 mod exchange;
 mod jobs;
 mod prices;

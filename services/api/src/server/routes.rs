@@ -11,7 +11,7 @@ use axum::handler::Handler;
 use axum::http::{HeaderName, HeaderValue, Method, StatusCode, Uri, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
-use axum::routing::{any, get, post};
+use axum::routing::{any, post};
 use axum::{Extension, Router};
 use futures_util::FutureExt;
 use throng_base::{network_of, site_of};
@@ -44,6 +44,7 @@ use crate::personal::{erasure, export};
 use crate::polls::transport::{self, CALL_PATH, POLL_PATH};
 use crate::problem::{Problem, TurnedOff};
 use crate::server::chat_app::ChatApp;
+use crate::server::document::{Document, takes_no_query};
 use crate::server::prices::price_of;
 use crate::server::{chat_app, cors, docs};
 use crate::{accounts, admin, channels, people};
@@ -66,84 +67,91 @@ const HSTS: HeaderValue = HeaderValue::from_static("max-age=31536000");
 
 /// Returns the routes that the OpenAPI document describes.
 pub(super) fn documented() -> OpenApiRouter<Arc<App>> {
-    OpenApiRouter::with_openapi(docs::Document::openapi())
+    OpenApiRouter::with_openapi(Document::openapi())
         .merge(for_logins())
         .routes(routes!(discovery::discover))
-        .routes(routes!(people::me, people::change_me))
-        .routes(routes!(portraits::set_own, portraits::remove_own))
+        .routes(routes!(people::show_me, people::change_me))
+        .routes(routes!(portraits::set_own_photo, portraits::remove_own_photo))
         .routes(routes!(accounts::change_password))
-        .routes(routes!(preferences::get, preferences::change))
-        .routes(routes!(devices::list))
-        .routes(routes!(devices::log_out))
+        .routes(routes!(preferences::show_settings, preferences::change_settings))
+        .routes(routes!(devices::list_devices))
+        .routes(routes!(devices::log_out_device))
         .routes(routes!(devices::permit_key))
-        .routes(routes!(contacts::list))
-        .routes(routes!(contacts::add, contacts::remove))
-        .routes(routes!(contacts::blocked))
-        .routes(routes!(contacts::block, contacts::unblock))
-        .routes(routes!(people::find))
+        .routes(routes!(contacts::list_contacts))
+        .routes(routes!(contacts::add_contact, contacts::remove_contact))
+        .routes(routes!(contacts::list_blocks))
+        .routes(routes!(contacts::block_user, contacts::unblock_user))
+        .routes(routes!(people::find_users))
         .routes(routes!(people::colleagues::list_colleagues))
-        .routes(routes!(inbox::json::first_screen))
-        .routes(routes!(inbox::frames::first_frames))
-        .routes(routes!(inbox::rows::load_rows).layer(DefaultBodyLimit::max(MESSAGE_BYTES_MAX)))
-        .routes(routes!(channels::requests::list))
-        .routes(routes!(channels::requests::accept, channels::requests::decline))
-        .routes(routes!(list::channels, channels::open))
-        .routes(routes!(settings::get, settings::change, settings::delete))
-        .routes(routes!(photo::set, photo::remove))
-        .routes(routes!(directory::find))
-        .routes(routes!(invitations::make, invitations::revoke))
-        .routes(routes!(invitations::show, invitations::redeem))
-        .routes(routes!(members::list))
-        .routes(routes!(members::join, members::leave, moderation::change))
-        .routes(routes!(moderation::bans))
-        .routes(routes!(moderation::ban, moderation::unban))
-        .routes(routes!(sends::send).layer(DefaultBodyLimit::max(MESSAGE_BYTES_MAX)))
-        .routes(routes!(sends::edit, sends::delete).layer(DefaultBodyLimit::max(MESSAGE_BYTES_MAX)))
-        .routes(routes!(sends::react, sends::unreact))
-        .routes(routes!(sends::pin, sends::unpin))
-        .routes(routes!(uploads::upload))
-        .routes(routes!(uploads::give_up))
-        .routes(routes!(copies::copy))
-        .routes(routes!(reactors::list))
-        .routes(routes!(threads::list))
-        .routes(routes!(threads::mark))
-        .routes(routes!(threads::unfollow))
-        .routes(routes!(downloads::links))
-        .routes(routes!(lists::pins))
-        .routes(routes!(lists::thread))
-        .routes(routes!(lists::find))
-        .routes(routes!(messages::read))
-        .routes(routes!(channels::updates::updates))
-        .routes(routes!(messages::mark))
-        .routes(routes!(ice::configuration))
-        .routes(routes!(push::key))
-        .routes(routes!(push::subscribe, push::unsubscribe))
-        .routes(routes!(token_keys::list))
-        .routes(routes!(flags::change))
-        .routes(routes!(mentions::list))
-        .routes(routes!(channels::search::find))
-        .routes(routes!(presence::of_user))
-        .routes(routes!(presence::of_members).layer(DefaultBodyLimit::max(MESSAGE_BYTES_MAX)))
-        .routes(routes!(readers::list))
+        .routes(routes!(inbox::json::read_inbox))
+        .routes(routes!(inbox::frames::read_inbox_frames))
+        .routes(routes!(inbox::rows::read_inbox_rows).layer(DefaultBodyLimit::max(MESSAGE_BYTES_MAX)))
+        .routes(routes!(channels::requests::list_requests))
+        .routes(routes!(channels::requests::accept_request, channels::requests::decline_request))
+        .routes(routes!(list::list_channels, channels::create_channel))
+        .routes(routes!(settings::show_channel, settings::change_channel, settings::delete_channel))
+        .routes(routes!(photo::set_channel_photo, photo::remove_channel_photo))
+        .routes(routes!(directory::find_groups))
+        .routes(routes!(invitations::create_invitation, invitations::revoke_invitations))
+        .routes(routes!(invitations::show_invitation, invitations::redeem_invitation))
+        .routes(routes!(members::list_members))
+        .routes(routes!(members::add_member, members::remove_member, moderation::change_member))
+        .routes(routes!(moderation::list_bans))
+        .routes(routes!(moderation::ban_user, moderation::lift_ban))
+        .routes(routes!(sends::send_message).layer(DefaultBodyLimit::max(MESSAGE_BYTES_MAX)))
+        .routes(
+            routes!(sends::edit_message, sends::delete_message)
+                .layer(DefaultBodyLimit::max(MESSAGE_BYTES_MAX)),
+        )
+        .routes(routes!(sends::add_reaction, sends::remove_reaction))
+        .routes(routes!(sends::pin_message, sends::unpin_message))
+        .routes(routes!(uploads::upload_file))
+        .routes(routes!(uploads::give_up_file))
+        .merge(tus::routes())
+        .routes(routes!(downloads::download_file))
+        .routes(routes!(portraits::download_photo))
+        .routes(routes!(export::download_export))
+        .routes(routes!(copies::copy_files))
+        .routes(routes!(reactors::list_reactors))
+        .routes(routes!(threads::list_threads))
+        .routes(routes!(threads::mark_thread_read))
+        .routes(routes!(threads::unfollow_thread))
+        .routes(routes!(downloads::list_file_links))
+        .routes(routes!(lists::list_pins))
+        .routes(routes!(lists::read_thread))
+        .routes(routes!(lists::show_event))
+        .routes(routes!(messages::read_events))
+        .routes(routes!(channels::updates::read_updates))
+        .routes(routes!(messages::mark_read))
+        .routes(routes!(ice::show_ice_servers))
+        .routes(routes!(push::show_push_key))
+        .routes(routes!(push::subscribe_to_push, push::unsubscribe_from_push))
+        .routes(routes!(token_keys::list_token_keys))
+        .routes(routes!(flags::change_flags))
+        .routes(routes!(mentions::list_mentions))
+        .routes(routes!(channels::search::search_messages))
+        .routes(routes!(presence::show_presence))
+        .routes(routes!(presence::list_presence).layer(DefaultBodyLimit::max(MESSAGE_BYTES_MAX)))
+        .routes(routes!(readers::list_readers))
         .routes(routes!(export::export_me))
         .routes(routes!(erasure::erase_me))
         .routes(routes!(erasure::erase_user, erasure::show_erasure))
         .merge(admin::routes())
         .merge(for_programs())
-        .routes(routes!(docs::document))
+        .routes(routes!(docs::show_document))
 }
 
 fn for_logins() -> OpenApiRouter<Arc<App>> {
     OpenApiRouter::new()
         .routes(routes!(accounts::sign_up))
-        .routes(routes!(oidc::entrance, accounts::log_in))
+        .routes(routes!(oidc::show_entrance, accounts::log_in))
         .routes(routes!(oidc::start_oidc))
         .routes(routes!(oidc::complete_oidc))
         .routes(routes!(oidc::confirm_oidc))
         .routes(routes!(links::inspect_link))
         .routes(routes!(accounts::reset_password))
         .routes(routes!(second_factor::show_factor, second_factor::change_factor))
-        .routes(routes!(accounts::refresh))
+        .routes(routes!(accounts::refresh_tokens))
         .routes(routes!(accounts::log_out))
 }
 
@@ -153,13 +161,14 @@ fn for_programs() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(bots::delete_bot))
         .routes(routes!(bots::create_key))
         .routes(routes!(bots::revoke_key))
-        .routes(routes!(bots::bot_token))
+        .routes(routes!(bots::issue_bot_token))
         .routes(routes!(incoming::list_hooks, incoming::create_hook))
         .routes(routes!(incoming::delete_hook))
+        .routes(routes!(incoming::post_to_hook))
         .routes(routes!(outgoing::list_webhooks))
         .routes(routes!(outgoing::set_webhook, outgoing::delete_webhook))
         .routes(routes!(backend::issue_token))
-        .routes(routes!(backend::all_channels))
+        .routes(routes!(backend::list_tenant_channels))
 }
 
 /// Returns all routes. The document that describes them is made from the same list.
@@ -167,12 +176,7 @@ pub(crate) fn router(app: &Arc<App>, chat_app: StaticFiles) -> Router {
     let routes = Router::from(documented())
         .route(POLL_PATH, post(transport::poll))
         .route(CALL_PATH, post(transport::call))
-        .route(downloads::PATH, get(downloads::download))
-        .route(links::EXPORT_PATH, get(export::download))
-        .route(portraits::PATH, get(portraits::download))
-        .route(incoming::PATH, post(incoming::post))
-        .route(&format!("{}/", incoming::PATH), post(incoming::post))
-        .merge(tus::routes())
+        .route(&format!("{}/", incoming::PATH), post(incoming::post_to_hook))
         .with_state(Arc::clone(app))
         .merge(docs::pages())
         .route("/v1/ws", any(no_websocket))
@@ -198,7 +202,9 @@ async fn guard(
     let uri = Uri::try_from(request.uri().path()).unwrap_or_default();
     let has_token = request.headers().contains_key(header::AUTHORIZATION);
     let needs_hsts = peer.has_tls && !is_for_localhost(&request);
+    let stray = stray_parameter(&request, route.as_ref());
     let mut response = match peer.slot.begin_request(client) {
+        Some(_) if let Some(problem) = stray => problem.into_response(),
         Some(_in_progress) => {
             // Only pages and refused methods have no row.
             let price = route
@@ -251,6 +257,14 @@ async fn guard(
         record(&method, route.as_ref().map_or("/*", MatchedPath::as_str), began, response.status());
     }
     response
+}
+
+/// Refuses a query for an endpoint that has no parameters. The others check theirs.
+fn stray_parameter(request: &Request, route: Option<&MatchedPath>) -> Option<Box<Problem>> {
+    let (name, _) = form_urlencoded::parse(request.uri().query()?.as_bytes()).next()?;
+    let sentence = || format!("This endpoint has no parameters in its query. Leave out `{name}`.");
+    takes_no_query(request.method(), route?.as_str())
+        .then(|| Box::new(Problem::new(Code::PROTOCOL, sentence())))
 }
 
 fn record(method: &Method, route: &str, began: Option<Instant>, status: StatusCode) {

@@ -118,7 +118,7 @@ fn the_list_of_accounts_gets_a_second_page_only_when_the_first_overflows() {
     assert_eq!(page("people"), (full.to_vec(), None));
     assert_eq!(sign_up(&rig, last, PASSWORD).status, 201);
     assert_eq!(page("people"), (full.to_vec(), Some(last.clone())));
-    assert_eq!(page(&format!("people?from={last}")), (vec![last.clone()], None));
+    assert_eq!(page(&format!("people?cursor={last}")), (vec![last.clone()], None));
 }
 
 /// Senders with close numbers are looked up in one request, and only some requests are in flight at a time.

@@ -47,16 +47,16 @@ fn with_group() -> Rig {
 }
 
 #[test]
-fn a_link_to_a_group_lasts_a_week_or_the_chosen_days_up_to_a_year() {
+fn a_link_to_a_group_lasts_a_week_or_the_chosen_time_up_to_a_year() {
     let rig = with_group();
     let token = rig.guest("guest", 1);
     let make = |body| rig.send("POST", &format!("/v1/channels/{CHANNEL}/invitations"), &token, Some(&body));
     assert_lasts(7 * DAY_MS, || make(json!({})).json());
-    for days in [1, 365] {
-        assert_lasts(days * DAY_MS, || make(json!({"days": days})).json());
+    for days in [1, 366] {
+        assert_lasts(days * DAY_MS, || make(json!({"expires_in": days * DAY_MS / 1_000})).json());
     }
-    for days in [0, 366] {
-        make(json!({"days": days})).is_problem(422, "limit", "give up");
+    for days in [0, 367] {
+        make(json!({"expires_in": days * DAY_MS / 1_000})).is_problem(422, "limit", "give up");
     }
 }
 

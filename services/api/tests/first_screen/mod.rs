@@ -104,7 +104,7 @@ fn the_first_screen_takes_three_round_trips_even_with_long_messages() {
         let inbox = rig.get("/v1/inbox", &token).json();
         assert_eq!(trips.swap(0, Ordering::Relaxed), 3);
         assert_eq!(inbox["channels"].as_array().map(Vec::len), Some(channels));
-        assert_eq!(inbox["cursor"], format!("1-{channels}"));
+        assert_eq!(inbox["next"], format!("1-{channels}"));
         assert_eq!(rig.send("HEAD", "/v1/inbox/frames", &token, None).status, 200);
         assert_eq!(trips.load(Ordering::Relaxed), 3);
     }

@@ -122,7 +122,7 @@ impl Store {
     pub async fn lease(&self, id: &str, holder: &str) -> Result<Option<Outgoing>, sqlx::Error> {
         let row = sqlx::query(
             "UPDATE outgoing_webhooks SET holder = $2, due_ms = $3 + $4 WHERE id = $1 AND due_ms <= $3 \
-             RETURNING tenant, owner, device, issued_s, is_service, url, secret, failures, signer, expires_s",
+             RETURNING tenant, owner, device, issued_s, is_service, url, secret, failures, signer, expires_s, headers",
         );
         let row = row.bind(id).bind(holder).bind(now()).bind(DELIVERY_LEASE.as_millis() as i64);
         let Some(row) = &row.fetch_optional(&self.0).await? else { return Ok(None) };
@@ -139,7 +139,8 @@ impl Store {
         let failures = number(row, 7)? as u32;
         let signer = row.try_get(8)?;
         let expires_s = number(row, 9)? as u32;
-        Ok(Some(Outgoing { id: id.to_owned(), owner, signer, expires_s, url, secret, failures }))
+        let headers = row.try_get(10)?;
+        Ok(Some(Outgoing { id: id.to_owned(), owner, signer, expires_s, url, secret, headers, failures }))
     }
 
     /// Returns the channels that have waited longest.

@@ -23,6 +23,8 @@ pub struct Outgoing {
     pub expires_s: u32,
     pub url: String,
     pub secret: String,
+    /// A line `name: value` for each header that the owner adds.
+    pub headers: String,
     /// Failed requests in a row.
     pub failures: u32,
 }
@@ -62,10 +64,10 @@ impl Store {
         );
         let set = bound(
             "INSERT INTO outgoing_webhooks AS hook (tenant, owner, name, channel, id, is_service, device, issued_s, \
-             shard, url, secret, since_ms, lane, signer, expires_s, due_ms) \
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $12) \
+             shard, url, secret, since_ms, lane, signer, expires_s, due_ms, headers) \
+             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $12, $16) \
              ON CONFLICT (tenant, owner, name) DO UPDATE SET device = $7, issued_s = $8, url = $10, secret = $11, \
-             signer = $14, expires_s = $15, failures = 0, \
+             signer = $14, expires_s = $15, headers = $16, failures = 0, \
              due_ms = CASE WHEN hook.holder = '' AND hook.due_ms > $12 THEN $12 ELSE hook.due_ms END \
              WHERE hook.channel = $4",
         );
@@ -75,7 +77,7 @@ impl Store {
         let set = set.bind(now() - OUTGOING_CLOCK_LEAD.as_millis() as i64);
         // Anyone may have bots, so a receiver has to prove that it is fast.
         let set = set.bind(if owner.is_service { Lane::Services } else { Lane::SlowBots } as i64);
-        let set = set.bind(hook.signer.as_str()).bind(i64::from(hook.expires_s));
+        let set = set.bind(hook.signer.as_str()).bind(i64::from(hook.expires_s)).bind(hook.headers.as_str());
         let most = match of {
             None => OUTGOING_PER_TENANT,
             Some(_) if owner.is_service => OUTGOING_PER_SERVICE,

@@ -86,7 +86,7 @@ fn pause_repeatedly(node: &Server) -> Result<Process> {
 
 /// Sends 20 wrong logins per second until the node is gone.
 fn guess_passwords(node: &Server) -> Result<Process> {
-    let url = format!("http://{}/v1/login?[1-20]", node.websocket());
+    let url = format!("http://{}/v1/login#[1-20]", node.websocket()); // curl counts, and sends no fragment
     let script =
         r#"while curl -s --noproxy '*' -H 'Content-Type: application/json' -d "$1" "$0"; do sleep 1; done"#;
     Process::start_quiet(Command::new("sh").args([

@@ -16,7 +16,8 @@ impl Device {
     /// # Errors
     /// [`Error::KeyChanged`], [`Error::NoDevice`], [`Error::NoKey`] and [`Error::Locked`] if nothing was sent; otherwise see [`Error`].
     pub async fn send(&mut self, channel: ChannelId, content: Content) -> Result<(Seq, ServerTs), Error> {
-        Action::read(content.kind, content.attributes.as_ref(), &content.body).map_err(|cause| Error::Refused(cause.code()))?;
+        Action::read(content.kind, content.attributes.as_ref(), &content.body)
+            .map_err(|cause| Error::Refused(cause.code()))?;
         if !channel.is_encrypted()
             || content.attributes.as_ref().files().iter().any(|file| file.key.is_none())
         {

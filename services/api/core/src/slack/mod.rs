@@ -1,18 +1,22 @@
 //! Turns what programs post to the incoming webhooks of Slack and Mattermost into the Markdown of a message. Unknown fields
 //! and fields of another type are skipped, because an alert that lacks a part is better than none.
 
+mod json;
+mod mentions;
 mod mrkdwn;
 
 use serde_json::Value;
 
-use self::mrkdwn::{link, markdown};
+pub use self::json::parse;
+pub use self::mentions::{Mention, mentions};
+use self::mrkdwn::{escaped, link, markdown, plain};
 use crate::limits::POSTED_TEXT_BYTES_MAX;
 
 /// Returns the text of a payload, or `None` if it has nothing to show. A long one is cut, and ends with `…`.
 pub fn render(payload: &Value) -> Option<String> {
     // Next to blocks, `text` is only for notifications.
     let main = or(blocks(payload), || {
-        if payload["mrkdwn"] == false { verbatim(payload) } else { text(&payload["text"]) }
+        if payload["mrkdwn"] == false { escaped(verbatim(payload)) } else { text(&payload["text"]) }
     });
     let mut all = join([main].into_iter().chain(items(&payload["attachments"]).map(attachment)), "\n\n");
     if all.len() > POSTED_TEXT_BYTES_MAX {
@@ -66,8 +70,8 @@ fn after(label: String, separator: &str, text: String) -> String {
     join([label, text], separator)
 }
 
-fn verbatim(object: &Value) -> String {
-    object["text"].as_str().unwrap_or_default().to_owned()
+fn verbatim(object: &Value) -> &str {
+    object["text"].as_str().unwrap_or_default()
 }
 
 fn blocks(parent: &Value) -> String {
@@ -88,10 +92,18 @@ fn block(it: &Value) -> String {
         "button" if !it["url"].is_string() => String::new(), // nothing would answer it
         "button" | "link" => link(&text(&it["text"]), &address(&it["url"])),
         "emoji" => markdown(&format!(":{}:", text(&it["name"]))),
-        "text" | "markdown" => verbatim(it),
+        "broadcast" => format!("@{}", text(&it["range"])),
+        "text" if it["style"]["code"] == true => format!("`{}`", verbatim(it)),
+        "text" => escaped(verbatim(it)),
+        "plain_text" => text(it),
+        "markdown" => verbatim(it).to_owned(),
         "rich_text" => join(children(), "\n"),
         "rich_text_list" => join(children().map(|item| format!("- {item}")), "\n"),
-        "rich_text_preformatted" => format!("```\n{}\n```", String::from_iter(children())),
+        "rich_text_preformatted" => {
+            let code =
+                items(&it["elements"]).filter_map(|part| part["text"].as_str().or(part["url"].as_str()));
+            format!("```\n{}\n```", String::from_iter(code))
+        }
         "rich_text_section" | "rich_text_quote" => children().collect(),
         _ => text(&it["text"]),
     }
@@ -106,6 +118,7 @@ fn text(value: &Value) -> String {
     match value {
         Value::String(text) => markdown(text.trim()),
         Value::Number(_) | Value::Bool(_) => value.to_string(),
+        Value::Object(_) if value["type"] == "plain_text" => plain(verbatim(value).trim()),
         Value::Object(_) => text(&value["text"]),
         Value::Null | Value::Array(_) => String::new(),
     }
@@ -161,6 +174,23 @@ mod tests {
             render(&payload).as_deref(),
             Some("**Build 7**\n**State:** green\n[Log](https://a.example)")
         );
+    }
+
+    #[test]
+    fn plain_text_is_no_markup() {
+        let raw = "__init__.py a_b *c* [d](e) `f` * https://a.example/_x_";
+        let parts = json!([{"type": "text", "text": raw}]);
+        for payload in [
+            json!({"mrkdwn": false, "text": raw}),
+            json!({"blocks": [{"type": "section", "text": {"type": "plain_text", "text": raw}}]}),
+            json!({"blocks": [{"type": "context", "elements": [{"type": "plain_text", "text": raw}]}]}),
+            json!({"blocks": [{"type": "rich_text_section", "elements": parts}]}),
+        ] {
+            let expected = "`__init__.py` a_b `*c*` `[d](e)` `` `f` `` * https://a.example/_x_";
+            assert_eq!(render(&payload).as_deref(), Some(expected), "{payload}");
+        }
+        let code = json!({"blocks": [{"type": "rich_text_preformatted", "elements": parts}]});
+        assert_eq!(render(&code), Some(format!("```\n{raw}\n```")));
     }
 
     #[test]

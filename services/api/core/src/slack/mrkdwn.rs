@@ -23,8 +23,47 @@ const EMOJI: [(&str, &str); 16] = [
 ];
 
 pub(super) fn markdown(text: &str) -> String {
-    let inline = |text: &str| outside(text, "`", prose, str::to_owned);
-    outside(text, "```", inline, fenced).replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&")
+    // A label with code has to become a link before the text is divided at its code.
+    let inline = |text: &str| outside(&links(text, has_code), "`", prose, str::to_owned);
+    unescaped(&outside(text, "```", inline, fenced))
+}
+
+/// Converts a text of the type `plain_text`, which has only entities and emoji.
+pub(super) fn plain(text: &str) -> String {
+    escaped(&unescaped(&with_emoji(text.to_owned())))
+}
+
+/// Keeps a text from being read as Markdown, by making code of the words that might be. Apps would show a backslash.
+pub(super) fn escaped(text: &str) -> String {
+    let escape = |piece: &str| {
+        let (word, space) = piece.split_at(piece.trim_end().len());
+        if has_markup(word) { code(word) + space } else { piece.to_owned() }
+    };
+    text.split_inclusive(char::is_whitespace).map(escape).collect()
+}
+
+/// Apps see no markup in an address, and an underscore within a word is none.
+fn has_markup(word: &str) -> bool {
+    let has_outer_underscore = word
+        .split(|letter: char| !letter.is_alphanumeric() && letter != '_')
+        .any(|part| part.starts_with('_') || part.ends_with('_'));
+    let has_emphasis = word.len() > 1 && (has_outer_underscore || word.contains('*') || word.contains("~~"));
+    word.contains('`') || word.contains("](") || (has_emphasis && !word.contains("://"))
+}
+
+/// The marks around code must be longer than any within it.
+fn code(word: &str) -> String {
+    let longest = word.split(|letter| letter != '`').map(str::len).max().unwrap_or(0);
+    let space = if longest > 0 { " " } else { "" };
+    format!("{0}{space}{word}{space}{0}", "`".repeat(longest + 1))
+}
+
+fn unescaped(text: &str) -> String {
+    text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&")
+}
+
+fn has_code(label: &str) -> bool {
+    label.contains('`') && label.matches('`').count().is_multiple_of(2)
 }
 
 /// A link, or only its address or its label if the other is empty.
@@ -33,8 +72,23 @@ pub(super) fn link(label: &str, url: &str) -> String {
     match label {
         "" => url,
         _ if url.is_empty() => label.to_owned(),
-        _ => format!("[{label}]({url})"),
+        _ if is_balanced(label) => format!("[{label}]({url})"),
+        _ => format!("[{}]({url})", outside(label, "`", brackets_as_code, str::to_owned)),
     }
+}
+
+/// A bracket without its partner would end a label.
+fn brackets_as_code(text: &str) -> String {
+    text.replace('[', "`[`").replace(']', "`]`").replace("``", "")
+}
+
+fn is_balanced(label: &str) -> bool {
+    let step = |open: usize, letter| match letter {
+        '[' => Some(open + 1),
+        ']' => open.checked_sub(1),
+        _ => Some(open),
+    };
+    label.chars().try_fold(0, step) == Some(0)
 }
 
 /// Converts the text outside pairs of a mark, and the code within them.
@@ -66,8 +120,11 @@ fn fenced(code: &str) -> String {
 }
 
 fn prose(text: &str) -> String {
-    let text = links(&doubled(&doubled(text, '*'), '~'));
-    let text = Vec::from_iter(text.split('\n').map(heading)).join("\n");
+    let text = links(&doubled(&doubled(text, '*'), '~'), |_| true);
+    with_emoji(Vec::from_iter(text.split('\n').map(heading)).join("\n"))
+}
+
+fn with_emoji(text: String) -> String {
     EMOJI
         .iter()
         .fold(text, |text, (name, emoji)| if text.contains(name) { text.replace(name, emoji) } else { text })
@@ -98,12 +155,14 @@ fn doubled(text: &str, mark: char) -> String {
     out + rest
 }
 
-/// Converts `<url|label>`, `<!here>`, `<@user>` and `<#channel|name>`. None of them mentions anyone.
-fn links(text: &str) -> String {
+/// Converts `<url|label>`, `<!here>`, `<@user>` and `<#channel|name>`, if their label is wanted.
+fn links(text: &str, is_wanted: fn(&str) -> bool) -> String {
     let convert = |part: &str| {
         let (within, after) = part.split_once('>')?;
         let (target, label) = within.split_once('|').unwrap_or((within, ""));
         let shown = match target.strip_prefix(['!', '@', '#']) {
+            _ if !is_wanted(label) => return None,
+            Some(name @ ("channel" | "here" | "everyone")) if target.starts_with('!') => format!("@{name}"),
             Some(name) if label.is_empty() => {
                 format!("{}{name}", if target.starts_with('#') { '#' } else { '@' })
             }
@@ -131,6 +190,11 @@ mod tests {
             (
                 "<https://a.example/?a=1&amp;b=(2)|graph> <https://b.example>",
                 "[graph](https://a.example/?a=1&b=%282%29) https://b.example",
+            ),
+            ("*<https://a.example/7|In `a()` now>*", "*[In `a()` now](https://a.example/7)*"),
+            (
+                "<https://a.example|(0, 1] `x[`> <https://a.example|[a] b>",
+                "[(0, 1`]` `x[`](https://a.example) [[a] b](https://a.example)",
             ),
             ("#### Build\n#7", "**Build**\n#7"),
             ("<!here> 1 &lt; 2 <!date^1^{date}|today>", "@here 1 < 2 today"),

@@ -10,6 +10,7 @@ use throng_wire::{UserSeq, varint};
 use super::{encode, newest, recent};
 use crate::app::caller::{Caller, Unchecked};
 use crate::app::compression::{Packer, respond};
+use crate::app::extract::Binary;
 use crate::limits::{
     INBOX_CHANNELS_MAX, INBOX_FRAME_EVENTS, INBOX_PACKED_MAX, INBOX_PAGE_BYTES_MAX, INBOX_RECENT,
     INBOX_SENDERS_AROUND,
@@ -24,10 +25,10 @@ use crate::problem::Problem;
 /// does not answer.
 #[utoipa::path(get, path = "/v1/inbox/frames", tag = "channels", responses(
     (status = 200, description = "The frames, compressed with gzip if you accept that.",
-     content_type = "application/octet-stream"),
+     content((Binary = "application/octet-stream"))),
     (status = 304, description = "They are the same as those with the `ETag` in `If-None-Match`."),
-), security(("access_token" = [])))]
-pub(crate) async fn first_frames(caller: Unchecked, request: HeaderMap) -> Result<Response, Problem> {
+))]
+pub(crate) async fn read_inbox_frames(caller: Unchecked, request: HeaderMap) -> Result<Response, Problem> {
     let list = frame::Inbox { before: UserSeq(varint::MAX), limit: INBOX_CHANNELS_MAX as u16 };
     let (caller, [list]) = caller.check_and_read([list]).await?;
     let list = frame::Synced { cursor: UserSeq(0), ..list.await? }; // SPEC W-SYNC-4

@@ -61,19 +61,27 @@ pub(crate) struct Inbox {
     channels: Vec<Item>,
     /// Profiles of the users in this response, if they have accounts.
     people: Vec<Profile>,
-    /// For the next page, as `before`.
+    /// The `cursor` of the next page, if there are older channels.
     #[schema(example = "1-42")]
-    cursor: String,
-    /// Whether there are older channels.
-    more: bool,
+    next: Option<String>,
 }
 
 /// Which channels to list.
-#[derive(Deserialize)]
+#[derive(Deserialize, utoipa::IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
 pub(crate) struct Range {
-    before: Option<String>,
+    /// The `next` of the previous page.
+    #[param(pattern = "^[0-9]+-[0-9]+$")]
+    cursor: Option<String>,
+    /// Number of channels. 50 by default.
+    #[param(minimum = 1, maximum = 50)]
     limit: Option<u16>,
+    /// Channels at the top that come with their last events. 5 by default.
+    #[param(minimum = 1, maximum = 20)]
     recent: Option<u16>,
+    /// Number of these events for each. 20 by default.
+    #[param(minimum = 1, maximum = 50)]
     events: Option<u16>,
 }
 
@@ -91,20 +99,15 @@ struct Depth {
 #[utoipa::path(get, path = "/v1/inbox", tag = "channels", responses(
     (status = 200, description = "Channels, newest first.", body = Inbox),
     (status = 304, description = "They are the same as those with the `ETag` in `If-None-Match`."),
-    (status = 410, description = "The server was restored from a backup. Begin without `before`.", body = Problem),
-), params(
-    ("before" = Option<String>, Query, pattern = "^[0-9]+-[0-9]+$", description = "The cursor of the page before."),
-    ("limit" = Option<u16>, Query, minimum = 1, maximum = 50, description = "Number of channels, 1 to 50. 50 by default."),
-    ("recent" = Option<u16>, Query, minimum = 1, maximum = 20, description = "Channels at the top that come with their last events, 1 to 20. 5 by default."),
-    ("events" = Option<u16>, Query, minimum = 1, maximum = 50, description = "Number of these events for each, 1 to 50. 20 by default."),
-), security(("access_token" = [])))]
-pub(crate) async fn first_screen(
+    (status = 410, description = "The server was restored from a backup. Begin without `cursor`.", body = Problem),
+), params(Range))]
+pub(crate) async fn read_inbox(
     State(app): State<Arc<App>>,
     caller: Unchecked,
     Query(range): Query<Range>,
     request: HeaderMap,
 ) -> Result<Response, Problem> {
-    let before = match range.before.map(|cursor| list::parse(&cursor)).transpose()? {
+    let before = match range.cursor.map(|cursor| list::parse(&cursor)).transpose()? {
         None => UserSeq(varint::MAX),
         Some((of, before)) if of == app.host.epoch() => before,
         Some(_) => return Err(Problem::new(Code::STALE_EPOCH, "Begin without a cursor.")),
@@ -216,7 +219,8 @@ impl Screen {
         let people = people(caller, &chats).await;
         let epoch = caller.app.host.epoch();
         let Synced { cursor, more, .. } = list;
-        let start = format!(r#"{{"cursor":"{epoch}-{cursor}","more":{more},"channels":["#);
+        let next = if *more { format!(r#""next":"{epoch}-{cursor}","#) } else { String::new() };
+        let start = format!(r#"{{{next}"channels":["#);
         caller.in_turn(move || (Self::write(start, &mut chats, people), chats)).await
     }
 

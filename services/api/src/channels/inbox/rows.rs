@@ -11,7 +11,7 @@ use utoipa::ToSchema;
 
 use super::{encode, with_sender};
 use crate::app::caller::Caller;
-use crate::app::extract::{Json, id};
+use crate::app::extract::{Binary, Json, id};
 use crate::limits::{
     ROW_EVENTS_MAX, ROW_GROUPS_MAX, ROW_MEMBERS, ROWS_BYTES_MAX, ROWS_IN_FLIGHT, ROWS_TIME_MAX,
 };
@@ -42,10 +42,10 @@ pub(crate) struct WantedRow {
 /// without a name a MEMBERS_PAGE with its first six members. A row is missing if you cannot read it, if it does not fit into
 /// 512 KiB, or if its shard takes more than two seconds. Ask for it on its own to learn why.
 #[utoipa::path(post, path = "/v1/inbox/rows", tag = "channels", responses(
-    (status = 200, description = "The frames.", content_type = "application/octet-stream"),
+    (status = 200, description = "The frames.", content((Binary = "application/octet-stream"))),
     (status = 422, description = "There are too many rows.", body = Problem),
-), request_body = WantedRows, security(("access_token" = [])))]
-pub(crate) async fn load_rows(
+), request_body = WantedRows)]
+pub(crate) async fn read_inbox_rows(
     caller: Caller,
     Json(WantedRows { rows }): Json<WantedRows>,
 ) -> Result<Response, Problem> {

@@ -30,12 +30,20 @@ use crate::limits::{
 use crate::problem::Problem;
 
 /// What to search for.
-#[derive(Deserialize)]
+#[derive(Deserialize, utoipa::IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
 pub(crate) struct Wanted {
+    /// The query: at most 512 bytes and 64 words.
     q: String,
+    /// Id of the only channel to search. It overrides `in:`.
     channel: Option<String>,
+    /// The `next` of the previous page.
     cursor: Option<String>,
+    /// The most that a page has. 20 by default.
+    #[param(minimum = 1, maximum = 50)]
     limit: Option<u16>,
+    /// The time zone of dates, in minutes east of UTC. 0 by default.
     #[serde(default)]
     utc_offset: i16,
 }
@@ -82,14 +90,11 @@ pub(crate) struct SnippetPiece {
     (status = 200, description = "A page of hits.", body = SearchPage),
     (status = 400, description = "A parameter is missing or malformed.", body = Problem),
     (status = 422, description = "`limit`: the query is too long or empty, or has a wrong date. `unsupported`: search is turned off.", body = Problem),
-), params(
-    ("q" = String, Query, description = "The query: at most 512 bytes and 64 words."),
-    ("channel" = Option<String>, Query, description = "Id of the only channel to search. It overrides `in:`."),
-    ("cursor" = Option<String>, Query, description = "The `next` of the previous page."),
-    ("limit" = Option<u16>, Query, minimum = 1, maximum = 50, description = "1 to 50. 20 by default."),
-    ("utc_offset" = Option<i16>, Query, description = "The time zone of dates, in minutes east of UTC. 0 by default."),
-), security(("access_token" = [])))]
-pub(crate) async fn find(caller: Caller, Query(wanted): Query<Wanted>) -> Result<Json<SearchPage>, Problem> {
+), params(Wanted))]
+pub(crate) async fn search_messages(
+    caller: Caller,
+    Query(wanted): Query<Wanted>,
+) -> Result<Json<SearchPage>, Problem> {
     let mut query = Parsed::parse(&wanted.q).map_err(|error| Problem::new(Code::LIMIT, error.to_string()))?;
     query.utc_offset = wanted.utc_offset;
     let limit = limit(wanted.limit, 20, SEARCH_HITS_MAX)?;

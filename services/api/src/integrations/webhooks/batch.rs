@@ -8,6 +8,7 @@ use throng_wire::frame::{List, Selection};
 use throng_wire::limits::PAGE_EVENTS_MAX;
 use throng_wire::{Code, Seq, ServerTs};
 use tokio::time::timeout;
+use utoipa::ToSchema;
 
 use crate::app::caller::Caller;
 use crate::channels::events::Event;
@@ -25,8 +26,20 @@ pub(super) struct Batch {
     pub(super) has_left_out: bool,
 }
 
-#[derive(Serialize)]
-struct Placed<'a> {
+/// The body of a request to the receiver of an outgoing webhook.
+#[derive(Serialize, ToSchema)]
+#[serde(tag = "type", rename_all = "snake_case")]
+#[expect(dead_code, reason = "it describes what `delivery.rs` and `consent.rs` write")]
+pub(crate) enum Delivery<'a> {
+    /// Events, in their order within each channel.
+    Events { tenant: u32, events: Vec<ChannelEvent<'a>> },
+    /// Asks whether the receiver wants them.
+    UrlVerification { challenge: String },
+}
+
+/// An event with the id of its channel.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct ChannelEvent<'a> {
     channel: String,
     #[serde(flatten)]
     event: &'a Event,
@@ -48,7 +61,8 @@ impl Batch {
             let mut texts = Vec::new();
             let mut size = 0;
             for event in &events {
-                let json = serde_json::to_string(&Placed { channel: cursor.channel.to_string(), event });
+                let json =
+                    serde_json::to_string(&ChannelEvent { channel: cursor.channel.to_string(), event });
                 let json = json.expect("plain fields always serialize");
                 if bytes + size + json.len() >= DELIVERY_BYTES && bytes + size > 0 {
                     break;

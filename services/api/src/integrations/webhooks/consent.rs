@@ -25,7 +25,7 @@ pub(super) async fn obtain(app: &App, hook: &Outgoing) -> Result<(), Problem> {
         return Ok(());
     }
     let challenge = random_hex::<16>()?;
-    let asking = async { ask(endpoint(app, &hook.url)?, &hook.secret, &challenge).await };
+    let asking = async { ask(endpoint(app, &hook.url, &hook.headers)?, &hook.secret, &challenge).await };
     timeout(DELIVERY_TIME_MAX, asking).await.unwrap_or_else(|late| Err(late.into())).map_err(|error| {
         app.counters.count_webhook(WebhookEvent::Refused, Some(hook.owner), "its receiver has not agreed");
         let sentence = format!(

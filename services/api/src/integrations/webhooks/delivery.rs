@@ -5,7 +5,7 @@ use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 use std::time::Duration;
 
-use axum::http::{HeaderMap, HeaderValue, header};
+use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use ring::hmac;
@@ -106,7 +106,7 @@ async fn read(
     }
 }
 
-/// `kept` is the connection of the previous turn, with its URL.
+/// `kept` is the connection of the previous turn, with its URL and headers.
 async fn take_turn(
     app: &App,
     hook: &Outgoing,
@@ -166,9 +166,10 @@ async fn post(
 ) -> io::Result<()> {
     let body =
         format!(r#"{{"type":"events","tenant":{},"events":[{}]}}"#, hook.owner.tenant.0, events.join(","));
+    let target = format!("{}\n{}", hook.url, hook.headers);
     let mut endpoint = match kept.take() {
-        Some((url, endpoint)) if url == hook.url => endpoint,
-        _ => endpoint(app, &hook.url)?,
+        Some((known, endpoint)) if known == target => endpoint,
+        _ => endpoint(app, &hook.url, &hook.headers)?,
     };
     sign(&mut endpoint, &hook.secret, &hook.id, &body)?;
     let status = endpoint.notify(body.into()).await?;
@@ -176,7 +177,7 @@ async fn post(
         return Err(io::Error::other(format!("the receiver answered {status}")));
     }
     app.counters.count_webhook(WebhookEvent::Delivered, Some(hook.owner), "");
-    *kept = Some((hook.url.clone(), endpoint));
+    *kept = Some((target, endpoint));
     Ok(())
 }
 
@@ -194,9 +195,17 @@ pub(super) fn sign(endpoint: &mut Endpoint, secret: &str, webhook: &str, body: &
     Ok(())
 }
 
-pub(super) fn endpoint(app: &App, url: &str) -> io::Result<Endpoint> {
+/// `added` has a line for each header of the owner.
+pub(super) fn endpoint(app: &App, url: &str, added: &str) -> io::Result<Endpoint> {
     let fields = [(header::CONTENT_TYPE, "application/json"), (header::USER_AGENT, "Throng")];
-    let headers = HeaderMap::from_iter(fields.map(|(name, value)| (name, HeaderValue::from_static(value))));
+    let mut headers =
+        HeaderMap::from_iter(fields.map(|(name, value)| (name, HeaderValue::from_static(value))));
+    for (name, value) in added.lines().filter_map(|line| line.split_once(": ")) {
+        headers.insert(
+            HeaderName::try_from(name).map_err(io::Error::other)?,
+            value.try_into().map_err(io::Error::other)?,
+        );
+    }
     match app.integrations.options.private_urls.iter().any(|listed| listed == url) {
         true => Endpoint::new(url, headers),
         false => Endpoint::public(url, headers),

@@ -8,12 +8,14 @@ use axum::http::{HeaderMap, StatusCode};
 use futures_util::future::join_all;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use throng_api_core::{Bearer, DisplayName, slack};
+use throng_api_core::slack::{self, Mention};
+use throng_api_core::{Bearer, DisplayName, Name, form};
 use throng_database::{ACCOUNTS_TENANT, Incoming, Person};
 use throng_runtime::unix_millis;
 use throng_wire::allowance::reads;
+use throng_wire::attributes::EVERYONE;
 use throng_wire::frame::{self, Describe, Join, Leave, Measure, Moderate, Role};
-use throng_wire::{Attributes, ChannelId, Code, Content, EventKind, UserId};
+use throng_wire::{Attributes, ChannelId, Code, Content, EventKind, MemberNo, UserId};
 use utoipa::ToSchema;
 
 use crate::accounts::devices::check_presence;
@@ -23,7 +25,7 @@ use crate::app::extract::{Client, Json, Key, Path, id, read_body};
 use crate::app::integrations::hash_of;
 use crate::app::{App, finish, login_ended};
 use crate::channels::sends::publish;
-use crate::limits::{INCOMING_PER_CHANNEL, INCOMING_PER_SERVED_USER, REQUEST_TIME_MAX};
+use crate::limits::{INCOMING_PER_CHANNEL, INCOMING_PER_SERVED_USER, REQUEST_TIME_MAX, WEBHOOK_MENTIONS_MAX};
 use crate::problem::Problem;
 use crate::random::{random_bytes, random_hex};
 
@@ -79,8 +81,7 @@ pub(crate) struct Hooks {
     (status = 403, description = "You are not an admin, or cannot give it the right to post.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
     (status = 422, description = "The channel is direct, the name is not allowed, or there are too many.", body = Problem),
-), params(("channel" = String, Path, description = "Id of the channel.")), request_body = NewHook,
-security(("access_token" = [])))]
+), request_body = NewHook)]
 pub(crate) async fn create_hook(
     caller: Caller,
     Client(client): Client,
@@ -146,7 +147,7 @@ pub(crate) async fn create_hook(
     (status = 200, description = "The webhooks, oldest first.", body = Hooks),
     (status = 403, description = "You are not an admin.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
-), params(("channel" = String, Path, description = "Id of the channel.")), security(("access_token" = [])))]
+))]
 pub(crate) async fn list_hooks(caller: Caller, Path(channel): Path<String>) -> Result<Json<Hooks>, Problem> {
     let channel = administered(&caller, &channel).await?.channel;
     Ok(Json(Hooks { hooks: present(&caller, channel, None).await?.into_iter().map(Hook::from).collect() }))
@@ -157,10 +158,7 @@ pub(crate) async fn list_hooks(caller: Caller, Path(channel): Path<String>) -> R
     (status = 204, description = "It has left the group. Its messages stay."),
     (status = 403, description = "You are not an admin.", body = Problem),
     (status = 404, description = "There is no such channel or webhook, or you are not a member.", body = Problem),
-), params(
-    ("channel" = String, Path, description = "Id of the channel."),
-    ("hook" = String, Path, description = "The `id` of the webhook."),
-), security(("access_token" = [])))]
+))]
 pub(crate) async fn delete_hook(
     caller: Caller,
     Client(client): Client,
@@ -177,8 +175,33 @@ pub(crate) async fn delete_hook(
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// Sends the message of a program. Some programs take any answer other than `ok` for a failure.
-pub(crate) async fn post(
+/// What programs post to Slack or Mattermost. Other fields are ignored.
+#[derive(ToSchema)]
+#[expect(dead_code, reason = "it describes what `slack::render` reads")]
+pub(crate) struct HookPayload {
+    /// In the markup of Slack, or in Markdown. `<!channel>` and `@name` mention people.
+    #[schema(min_length = 1, example = "*Build 7* is green")]
+    text: Option<String>,
+    /// False if `text` has no markup.
+    mrkdwn: Option<bool>,
+    /// Blocks of Slack's Block Kit. They replace `text`.
+    #[schema(value_type = Option<Vec<Object>>)]
+    blocks: Option<Value>,
+    /// Each becomes a quote.
+    #[schema(value_type = Option<Vec<Object>>)]
+    attachments: Option<Value>,
+}
+
+/// Post to an incoming webhook
+///
+/// The JSON may also be in the field `payload` of a form.
+#[utoipa::path(post, path = "/hooks/{key}", tag = "webhooks", responses(
+    (status = 200, description = "`ok`. Some programs take any other answer for a failure.", body = String),
+    (status = 403, description = "The webhook may not write in its group.", body = Problem),
+    (status = 404, description = "The webhook does not exist, or has ended.", body = Problem),
+    (status = 422, description = "The payload has nothing to show.", body = Problem),
+), params(Key), request_body = HookPayload, security(()))]
+pub(crate) async fn post_to_hook(
     State(app): State<Arc<App>>,
     Path(key): Path<String>,
     Key(request): Key,
@@ -193,9 +216,14 @@ pub(crate) async fn post(
         app.allowances.pay(bearer)?;
         app.allowances.check(bearer, reads(0))?; // the CPU time is charged as reads
         let payload = read_body(body).await?;
-        let body = caller.in_turn(move || text_of(&payload)).await??.into();
+        let (text, mentions) = caller.in_turn(move || message_of(&payload)).await??;
+        let attributes = Attributes::NONE.with_mentions(&members(&caller, channel, mentions).await?);
         store.incoming(&hash).await?.ok_or_else(unknown)?; // the body may have been held back
-        let content = Content { kind: EventKind::MESSAGE, attributes: Attributes::default(), body };
+        let content = Content {
+            kind: EventKind::MESSAGE,
+            attributes: attributes.expect("a few numbers fit"),
+            body: text.into(),
+        };
         publish(&caller, channel, request, content)
             .await
             .map_err(|it| if it.is(Code::NOT_FOUND) { unknown() } else { it })
@@ -211,17 +239,49 @@ pub(crate) async fn post(
     sent.map(|_| "ok")
 }
 
-/// Programs often state a wrong content type, so the body alone decides.
-fn text_of(body: &[u8]) -> Result<String, Problem> {
-    let json = String::from_utf8_lossy(body);
-    let payload = serde_json::from_str::<Value>(json.trim_start_matches('\u{feff}')).or_else(|error| {
-        let field = form_urlencoded::parse(body).find(|(name, _)| name == "payload");
-        serde_json::from_str(&field.ok_or(error)?.1)
-    });
-    let malformed =
-        |error| format!("Send JSON, or a URL-encoded form with JSON in the field payload: {error}.");
-    let text = slack::render(&payload.map_err(|error| Problem::new(Code::PROTOCOL, malformed(error)))?);
-    text.ok_or_else(|| Problem::new(Code::PROTOCOL, "The payload needs text, blocks or attachments."))
+/// Returns the text and the mentions. Programs often state a wrong content type, so the body alone decides.
+fn message_of(body: &[u8]) -> Result<(String, Vec<Mention>), Problem> {
+    let in_form = || {
+        let field = form::fields(body).into_iter().flatten().find(|field| field.name == "payload");
+        let encoded = || Some(form_urlencoded::parse(body).find(|(name, _)| name == "payload")?.1);
+        field.map(|field| String::from_utf8_lossy(field.value)).or_else(encoded)
+    };
+    let payload =
+        slack::parse(&String::from_utf8_lossy(body)).or_else(|error| slack::parse(&in_form().ok_or(error)?));
+    let malformed = |error| format!("Send JSON, or a form with JSON in the field payload: {error}.");
+    let payload = payload.map_err(|error| Problem::new(Code::PROTOCOL, malformed(error)))?;
+    let empty =
+        || Problem::new(Code::LIMIT, "The payload has nothing to show. Give text, blocks or attachments.");
+    let text = slack::render(&payload).ok_or_else(empty)?;
+    let mentions = slack::mentions(&payload, &text, WEBHOOK_MENTIONS_MAX);
+    Ok((text, mentions))
+}
+
+/// Returns the members whom a webhook may mention. An alert must arrive even if it names others.
+async fn members(
+    hook: &Caller,
+    channel: ChannelId,
+    mentions: Vec<Mention>,
+) -> Result<Vec<MemberNo>, Problem> {
+    let app = &hook.app;
+    let mut members = Vec::new();
+    for mention in mentions {
+        let user = match &mention {
+            Mention::Everyone => Some(hook.bearer.user),
+            Mention::Name(name) => match (app.accounts_of(hook.bearer.tenant).await?, Name::parse(name)) {
+                (Some(store), Ok(name)) => store.person_named(&name).await?.map(|person| person.user),
+                _ => None,
+            },
+        };
+        let Some(user) = user else { continue };
+        match app.ask(Bearer::of(hook.bearer.tenant, user), Describe { channel }).await {
+            Ok(group) if mention != Mention::Everyone => members.push(group.member),
+            Ok(group) if group.role >= group.values().rules.mention_all => members.push(EVERYONE),
+            Err(problem) if !problem.is(Code::NOT_FOUND) => return Err(problem),
+            _ => {}
+        }
+    }
+    Ok(members)
 }
 
 async fn administered(caller: &Caller, channel: &str) -> Result<frame::Settings, Problem> {

@@ -12,3 +12,5 @@ pub(crate) mod delivery;
 pub(crate) mod incoming;
 pub(crate) mod outgoing;
 pub(crate) mod queue;
+
+pub(crate) use self::batch::Delivery;

@@ -1,7 +1,9 @@
 //! How bots and backends set their outgoing webhooks.
 
+use std::collections::BTreeMap;
+
 use axum::Extension;
-use axum::http::{HeaderMap, StatusCode};
+use axum::http::{HeaderMap, HeaderName, StatusCode};
 use serde::{Deserialize, Serialize};
 use throng_api_core::Bearer;
 use throng_database::{Added, Outgoing, OutgoingStatus};
@@ -14,7 +16,9 @@ use crate::app::caller::Caller;
 use crate::app::counters::{Change, WebhookEvent};
 use crate::app::extract::{Backend, Client, Json, Path, access_token, expiry_of, id, signer_of};
 use crate::integrations::UsedKey;
-use crate::limits::{WEBHOOK_NAME_BYTES_MAX, WEBHOOK_URL_BYTES_MAX};
+use crate::limits::{
+    WEBHOOK_HEADER_BYTES_MAX, WEBHOOK_HEADERS_MAX, WEBHOOK_NAME_BYTES_MAX, WEBHOOK_URL_BYTES_MAX,
+};
 use crate::problem::Problem;
 use crate::random::random_hex;
 
@@ -28,7 +32,12 @@ pub(crate) struct NewWebhook {
     /// The key of the signatures: `whsec_`, and 24 to 64 random bytes in base64.
     secret: String,
     /// Id of the channel. A service may leave it out, and gets all channels of its tenant.
+    #[schema(pattern = "^[0-9a-f]{32}$")]
     channel: Option<String>,
+    /// Up to four headers that each request has. They cannot be read again.
+    #[serde(default)]
+    #[schema(example = json!({"Authorization": "Bearer 1234"}))]
+    headers: BTreeMap<String, String>,
 }
 
 /// An outgoing webhook and its state.
@@ -55,16 +64,15 @@ pub(crate) struct Webhooks {
 
 /// Set an outgoing webhook
 ///
-/// It gets the events from now on. If it exists, it keeps its place, takes the new URL and secret, and is tried again at
+/// It gets the events from now on. If it exists, it keeps its place, takes the new URL, secret and headers, and is tried again at
 /// once. The receiver at a new URL first gets `{"type": "url_verification", "challenge": "…"}`, and must answer with the challenge.
 #[utoipa::path(put, path = "/v1/webhooks/{name}", tag = "webhooks", responses(
     (status = 204, description = "The webhook is as requested."),
     (status = 403, description = "This needs the key of a bot, or a service token.", body = Problem),
     (status = 404, description = "There is no such channel, or the bot is not a member.", body = Problem),
     (status = 409, description = "The webhook exists for another channel.", body = Problem),
-    (status = 422, description = "The name, URL or secret is not allowed, the receiver has not agreed, or there are too many.", body = Problem),
-), params(("name" = String, Path, description = "Your name for it.")), request_body = NewWebhook,
-security(("access_token" = [])))]
+    (status = 422, description = "The name, URL, secret or a header is not allowed, the receiver has not agreed, or there are too many.", body = Problem),
+), request_body = NewWebhook)]
 pub(crate) async fn set_webhook(
     caller: Caller,
     backend: Option<Extension<Backend>>,
@@ -72,7 +80,7 @@ pub(crate) async fn set_webhook(
     Path(name): Path<String>,
     key: Option<Extension<UsedKey>>,
     headers: HeaderMap,
-    Json(NewWebhook { url, secret, channel }): Json<NewWebhook>,
+    Json(NewWebhook { url, secret, channel, headers: added }): Json<NewWebhook>,
 ) -> Result<StatusCode, Problem> {
     let app = &caller.app;
     let owner = owner(&caller, backend).await?;
@@ -94,18 +102,28 @@ pub(crate) async fn set_webhook(
     }
     if url.len() > WEBHOOK_URL_BYTES_MAX
         || url.contains('#')
-        || endpoint(app, &url).map_or(true, |it| it.is_forbidden())
+        || endpoint(app, &url, "").map_or(true, |it| it.is_forbidden())
     {
         app.counters.count_webhook(WebhookEvent::Refused, Some(owner), "its URL is not allowed");
         return refuse(
             "The URL must be https, have a public address and no user name, or be in integrations.private_urls of the server.",
         );
     }
+    let added = header_lines(&added)?;
     let token = access_token(&headers).unwrap_or_default();
     let signer = signer_of(token).unwrap_or_default();
     let expires_s = expiry_of(token).unwrap_or(0);
     let shards = app.feed.map_or(1, |feed| feed.shards);
-    let hook = Outgoing { id: random_hex::<8>()?, owner, signer, expires_s, url, secret, failures: 0 };
+    let hook = Outgoing {
+        id: random_hex::<8>()?,
+        owner,
+        signer,
+        expires_s,
+        url,
+        secret,
+        headers: added,
+        failures: 0,
+    };
     super::consent::obtain(app, &hook).await?;
     let of = channel.map(|channel| (channel, ShardId::of_channel(&channel, shards)));
     match app.store().await?.set_outgoing(name, &hook, of).await? {
@@ -122,7 +140,7 @@ pub(crate) async fn set_webhook(
 #[utoipa::path(get, path = "/v1/webhooks", tag = "webhooks", responses(
     (status = 200, description = "Your webhooks, in the order of their names.", body = Webhooks),
     (status = 403, description = "This needs the key of a bot, or a service token.", body = Problem),
-), security(("access_token" = [])))]
+))]
 pub(crate) async fn list_webhooks(
     caller: Caller,
     backend: Option<Extension<Backend>>,
@@ -150,7 +168,7 @@ pub(crate) async fn list_webhooks(
     (status = 204, description = "At most one more request follows."),
     (status = 403, description = "This needs the key of a bot, or a service token.", body = Problem),
     (status = 404, description = "You have no such webhook.", body = Problem),
-), params(("name" = String, Path, description = "Your name for it.")), security(("access_token" = [])))]
+))]
 pub(crate) async fn delete_webhook(
     caller: Caller,
     backend: Option<Extension<Backend>>,
@@ -174,6 +192,32 @@ async fn owner(caller: &Caller, backend: Option<Extension<Backend>>) -> Result<B
             Err(Problem::new(Code::FORBIDDEN, "Outgoing webhooks need the key of a bot, or a service token."))
         }
     }
+}
+
+/// Returns the headers as they are stored. Those that frame, route or sign a request are Throng's own.
+fn header_lines(headers: &BTreeMap<String, String>) -> Result<String, Problem> {
+    const OWN: [&str; 7] = ["connection", "expect", "host", "keep-alive", "te", "trailer", "upgrade"];
+    const OWN_FAMILIES: [&str; 4] = ["content-", "proxy-", "transfer-", "webhook-"];
+    let mut lines = String::new();
+    for (name, value) in headers {
+        let is_free = |name: &HeaderName| {
+            !OWN.contains(&name.as_str()) && !OWN_FAMILIES.iter().any(|it| name.as_str().starts_with(it))
+        };
+        let is_plain = value.bytes().all(|byte| byte == b' ' || byte.is_ascii_graphic());
+        let Some(name) = HeaderName::try_from(name).ok().filter(|name| is_free(name) && is_plain) else {
+            let sentence =
+                format!("The header {name:?} is reserved, or it or its value is not one line of ASCII.");
+            return Err(Problem::new(Code::LIMIT, sentence));
+        };
+        lines += &format!("{name}: {}\n", value.trim());
+    }
+    if headers.len() > WEBHOOK_HEADERS_MAX || lines.len() > WEBHOOK_HEADER_BYTES_MAX {
+        let sentence = format!(
+            "A webhook has up to {WEBHOOK_HEADERS_MAX} headers, with {WEBHOOK_HEADER_BYTES_MAX} bytes in all."
+        );
+        return Err(Problem::new(Code::LIMIT, sentence));
+    }
+    Ok(lines)
 }
 
 fn checked(name: &str) -> Result<&str, Problem> {
