@@ -40,6 +40,9 @@ pub const SILENT: u16 = 7;
 /// The message began a call. The value is one byte: 1 for video, 0 for voice. Only servers set it.
 pub const CALL: u16 = 8;
 
+/// A backend has sent the message for a user, as a notice of its own. The value is empty. Gateways refuse it in a PUBLISH.
+pub const SYSTEM: u16 = 9;
+
 /// The first id for applications. Servers store these attributes and return them unchanged. All lower ids are reserved
 /// for the protocol (SPEC W-ATT-2).
 pub const APPLICATION_ATTRIBUTE_MIN: u16 = 64;
@@ -113,7 +116,10 @@ impl<'a> AttributesRef<'a> {
     /// Whether this version of the protocol defines all attributes, or leaves them to the application (SPEC W-ATT-2).
     pub fn are_supported(self) -> bool {
         let is_defined = |id| {
-            matches!(id, TARGET | THREAD | REPLY_TO | MENTIONS | FILES | SILENT | APPLICATION_ATTRIBUTE_MIN..)
+            matches!(
+                id,
+                TARGET | THREAD | REPLY_TO | MENTIONS | FILES | SILENT | SYSTEM | APPLICATION_ATTRIBUTE_MIN..
+            )
         };
         self.iter().all(|(id, _)| is_defined(id))
     }

@@ -123,7 +123,7 @@ causes! {
     Held FORBIDDEN
         "The operator keeps the texts of this channel, so they cannot be changed or deleted. Ask the operator.";
     NotAuthor FORBIDDEN
-        "Only its sender edits a message, and no one edits that of a call. Send a reply instead.";
+        "Only its sender edits a message, and no one edits a system message or a call. Send a reply instead.";
     BodyTooLarge BODY_TOO_LARGE
         "The message is longer than this server allows. Split it, or send it as a file.";
     Attributes LIMIT
@@ -206,6 +206,10 @@ causes! {
         "Replacing the key needs a new proof of who you are. Get a permit from /v1/me/key-permit first.";
     Unsigned FORBIDDEN
         "The segment is not signed by an enrolled device. Enroll this device first.";
+    Managed FORBIDDEN
+        "Only the backend creates chats and adds people. Let it do that, or have it issue tokens with may_add: true.";
+    System UNSUPPORTED
+        "Only a backend sends system messages. Send it over HTTP with a service token, or as an ordinary message.";
 }
 
 impl Cause {

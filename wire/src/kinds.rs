@@ -2,7 +2,7 @@
 //! generated from [`KINDS`] ([decision 0078](../../docs/decisions/0078-one-table-for-all-kinds-of-events.md)).
 
 use crate::attributes::{
-    APPLICATION_ATTRIBUTE_MIN, AttributesRef, FILES, MENTIONS, REPLY_TO, SILENT, TARGET, THREAD,
+    APPLICATION_ATTRIBUTE_MIN, AttributesRef, FILES, MENTIONS, REPLY_TO, SILENT, SYSTEM, TARGET, THREAD,
 };
 use crate::event::EventKind;
 
@@ -28,7 +28,7 @@ pub enum Carries {
     Target,
     /// [`TARGET`], and perhaps [`MENTIONS`] of single members.
     TargetAndMentions,
-    /// Any of [`THREAD`], [`REPLY_TO`], [`MENTIONS`], [`FILES`], [`SILENT`] and those of the application.
+    /// Any of [`THREAD`], [`REPLY_TO`], [`MENTIONS`], [`FILES`], [`SILENT`], [`SYSTEM`] and those of the application.
     MessageAttributes,
 }
 
@@ -90,7 +90,10 @@ impl KindRules {
                 ids.filter(|id| *id != MENTIONS).eq([TARGET]) && !attributes.mentions_all()
             }
             Carries::MessageAttributes => ids.all(|id| {
-                matches!(id, THREAD | REPLY_TO | MENTIONS | FILES | SILENT | APPLICATION_ATTRIBUTE_MIN..)
+                matches!(
+                    id,
+                    THREAD | REPLY_TO | MENTIONS | FILES | SILENT | SYSTEM | APPLICATION_ATTRIBUTE_MIN..
+                )
             }),
         }
     }

@@ -44,5 +44,6 @@ pub use frame::Frame;
 pub use ids::*;
 pub use peer::PeerFrame;
 pub use revocation::Revocation;
+pub use role::Reach;
 pub use settings::{ChannelSettings, Rules, Setting};
 pub use timing::Timing;

@@ -35,3 +35,14 @@ impl Role {
         }
     }
 }
+
+/// Whom a user may bring into a channel, according to the user's token (SPEC W-CON-1, W-AUTH-9).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Reach {
+    /// No one: the user belongs to a backend, which creates the channels and adds their members.
+    Managed,
+    /// Anyone, with their consent where the server asks for it.
+    Usual,
+    /// Anyone, without their consent unless all tenants need it. Only accounts can be colleagues.
+    Colleague,
+}

@@ -115,7 +115,8 @@ impl Minter {
     }
 
     /// Does the same as [`Minter::mint`] for a user of any tenant. `auth_time_s` is when the user has last proved who they are
-    /// (RFC 9470 §6.1). For ten minutes from then, the token can permit a new key for encryption.
+    /// (RFC 9470 §6.1). For ten minutes from then, the token can permit a new key for encryption. A managed user neither creates
+    /// channels nor adds people (SPEC W-AUTH-9).
     pub fn mint_in(
         &self,
         tenant: Tenant,
@@ -123,12 +124,15 @@ impl Minter {
         device: DeviceId,
         now_s: u64,
         ttl_s: u64,
-        auth_time_s: Option<u64>,
+        (auth_time_s, is_managed): (Option<u64>, bool),
     ) -> String {
         let mut claims = self.claims(user, device, now_s, ttl_s);
         claims["tenant"] = tenant.0.into();
         if let Some(time_s) = auth_time_s {
             claims["auth_time"] = time_s.into();
+        }
+        if is_managed {
+            claims["throng_managed"] = true.into();
         }
         self.sign(&claims)
     }

@@ -388,6 +388,8 @@ export interface ChannelEvent {
   readonly sender: UserId | undefined;
   /** Whether the signed-in user is the sender. */
   readonly own: boolean;
+  /** Whether your backend has sent the message as a notice. Show it without its sender. */
+  readonly isSystem?: boolean | undefined;
   /** When the server stored it. */
   readonly time: number;
   /** The body as text. Empty for kinds other than `message`. */

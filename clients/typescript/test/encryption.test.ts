@@ -274,9 +274,12 @@ scenario(
   () =>
     Scene.play(async (scene) => {
       const [alice, bob] = [await scene.setUp("alice"), await scene.setUp("bob")];
-      const [shared, alone] = [await alice.keys.create([]), await bob.keys.create([])];
-      await Promise.all([shared.send("late"), alone.send("never")]);
+      const carol = await scene.setUp("carol");
+      const [shared, alone] = [await alice.keys.create([]), await bob.keys.create([carol.id])];
+      // A device that is online could archive the message, or pass on its key.
       await bob.client.close();
+      await Promise.all([shared.send("late"), carol.client.channel(alone.id).send("never")]);
+      await carol.client.close();
       const { setTimeout } = globalThis;
       const hurry = mock.method(globalThis, "setTimeout", (action: () => void, ms: number, ...args: []) =>
         setTimeout(action, ms === RETRY_MS ? 400 : ms, ...args),

@@ -11,8 +11,8 @@ use throng_gateway_core::{Claims, Gateway, GatewayConfig, Output, SessionKey, Tr
 use throng_wire::frame::{Auth, Frame, Hello, Registered, Subscribe, Subscribed};
 use throng_wire::link::{Answer, Op, Reply, ToGateway, ToRouter};
 use throng_wire::{
-    Attributes, ChannelId, DeviceId, Epoch, Event, EventKind, MemberNo, NodeId, RequestId, Seq, ServerTs,
-    ShardId, Tenant, UserId, UserSeq,
+    Attributes, ChannelId, DeviceId, Epoch, Event, EventKind, MemberNo, NodeId, Reach, RequestId, Seq,
+    ServerTs, ShardId, Tenant, UserId, UserSeq,
 };
 use throng_ws::{Header, Opcode, apply_mask, encode_header};
 
@@ -60,7 +60,7 @@ fn pump(gateway: &mut Gateway, now: Instant, user: UserId) {
                     expires_ms: 1 << 40,
                     issued_s: 0,
                     is_account: false,
-                    is_colleague: false,
+                    reach: Reach::Usual,
                 };
                 gateway.handle_authenticated(now, session, Ok(claims), &[]);
             }

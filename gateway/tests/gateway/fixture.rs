@@ -18,7 +18,7 @@ pub(crate) use throng_rig::wait::PATIENCE;
 use throng_runtime::quic::QuicSocket;
 use throng_runtime::{Backend, ListenOptions, listen, raise_nofile_limit};
 use throng_wire::link::GatewayId;
-use throng_wire::{DeviceId, Tenant, UserId};
+use throng_wire::{DeviceId, Reach, Tenant, UserId};
 
 use crate::router::{InProcess, SHARDS};
 
@@ -50,7 +50,7 @@ impl TokenVerifier for Tokens {
             expires_ms: now_unix_ms + 3_600_000,
             issued_s: 0,
             is_account: false,
-            is_colleague: false,
+            reach: Reach::Usual,
         })
     }
 

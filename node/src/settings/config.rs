@@ -389,7 +389,10 @@ impl Config {
             media: file.media.resolve()?,
             has_search: file.search.unwrap_or(true),
             push: file.push.resolve()?,
-            integrations: file.integrations,
+            integrations: IntegrationOptions {
+                users_may_add: file.integrations.users_may_add.or(Some(!limits_people)),
+                ..file.integrations
+            },
             calls: file.calls,
             tokens: file.tokens.resolve(&data_dir)?,
             ready_file: args.ready_file.clone(),

@@ -5,6 +5,7 @@ mod incoming;
 mod limits;
 mod outgoing;
 mod receiver;
+mod shop;
 
 use std::fs;
 use std::path::Path;

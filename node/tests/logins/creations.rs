@@ -13,7 +13,7 @@ const CREATIONS: [(&str, &str, bool); 10] = [
     ("GROUP/invitations", "{}", true),
     ("/v1/admin/invitations", "{}", true),
     ("/v1/admin/people/alice/export", "{}", true),
-    ("GROUP/hooks", r#"{"name": "IT Support"}"#, false),
+    ("GROUP/hooks", r#"{"name": "IT Support"}"#, true),
     ("/v1/bots/BOT/keys", r#"{"scopes": ["read"], "password": ""}"#, false),
     ("/v1/admin/invitations", r#"{"role": "admin"}"#, false),
     ("/v1/admin/people/alice/reset", "{}", false),
@@ -73,11 +73,12 @@ fn what_a_token_creates_without_the_password_ends_with_its_login() {
         assert!(made[..2].iter().all(|it| works(&node, it)), "an export would work only once");
         let device = thief.get("/v1/me/devices")["devices"][0]["id"].take();
         let mut owner = Person::log_in(&node, &name);
-        let proof = json!({"password": PASSWORD, "new_password": "a much better passphrase"});
+        let proof = json!({"password": PASSWORD});
+        let change = json!({"password": PASSWORD, "new_password": "a much better passphrase"});
         match way {
             "own" => drop(thief.must("POST", "/v1/logout", Value::Null)),
             "remote" => drop(owner.must("POST", &format!("/v1/me/devices/{}/logout", text(&device)), proof)),
-            "change" => drop(owner.must("POST", "/v1/me/password", proof)),
+            "change" => drop(owner.must("POST", "/v1/me/password", change)),
             command => drop(operate(&node, &[command, &name])),
         }
         made.iter().for_each(|it| assert!(!works(&node, it), "{way}: {it}"));

@@ -46,6 +46,9 @@ pub(super) struct Payload {
     /// `true` in those of colleagues.
     #[serde(default)]
     pub(super) throng_colleague: serde_json::Value,
+    /// `true` in those of users who neither create channels nor add people.
+    #[serde(default)]
+    pub(super) throng_managed: serde_json::Value,
     pub(super) iat: Option<f64>,
 }
 

@@ -9,7 +9,7 @@ use ring::{digest, hmac};
 use throng_client::mint::{SERVICE_AUDIENCE, SERVICE_PREFIX};
 use throng_gateway_core::{Claims, Denial};
 use throng_runtime::unix_millis;
-use throng_wire::{DeviceId, Tenant, UserId};
+use throng_wire::{DeviceId, Reach, Tenant, UserId};
 
 use super::issuer::Issuer;
 use super::jwk::{Algorithm, PublicKey, read_set};
@@ -124,17 +124,17 @@ impl Tokens {
         )
     }
 
-    /// Does the same for a user without an account.
+    /// Does the same for a user without an account, with the `claims` of `Minter::mint_in`.
     pub fn issue_in(
         &self,
         tenant: Tenant,
         subject: &str,
         device: DeviceId,
         valid: Duration,
-        auth_time_s: Option<u64>,
+        claims: (Option<u64>, bool),
     ) -> String {
         let now_s = unix_millis() / 1_000;
-        self.trusted().own.signer(now_s).mint_in(tenant, subject, device, now_s, valid.as_secs(), auth_time_s)
+        self.trusted().own.signer(now_s).mint_in(tenant, subject, device, now_s, valid.as_secs(), claims)
     }
 
     /// Returns the public keys of the cluster as a JSON Web Key Set.
@@ -217,7 +217,11 @@ impl Tokens {
             expires_ms,
             issued_s,
             is_account,
-            is_colleague: is_account && claims.throng_colleague == true,
+            reach: match is_account {
+                true if claims.throng_colleague == true => Reach::Colleague,
+                false if claims.throng_managed == true => Reach::Managed,
+                _ => Reach::Usual,
+            },
         })
     }
 
@@ -245,7 +249,7 @@ impl Tokens {
         let device = DeviceId((u128::from_be_bytes(user.0) >> 64) as u64);
         Ok((
             claims.sub,
-            Claims { tenant, user, device, expires_ms, issued_s, is_account: false, is_colleague: false },
+            Claims { tenant, user, device, expires_ms, issued_s, is_account: false, reach: Reach::Usual },
         ))
     }
 

@@ -37,14 +37,14 @@ pub trait Host: Send + Sync + 'static {
     /// [`Code::TOKEN_INVALID`] or [`Code::TOKEN_EXPIRED`], with a sentence for the client's developer.
     fn verify(&self, token: &str) -> Result<Bearer, (Code, &'static str)>;
 
-    /// Issues an access token for a user without an account, perhaps with the claim `auth_time`.
+    /// Issues an access token for a user without an account. `claims` are its `auth_time`, and whether the user is managed.
     fn issue_in(
         &self,
         tenant: Tenant,
         subject: &str,
         device: DeviceId,
         valid: Duration,
-        auth_time_s: Option<u64>,
+        claims: (Option<u64>, bool),
     ) -> String;
 
     /// Verifies a service token. Returns the name of the service, and the caller under which it is revoked.

@@ -61,8 +61,10 @@ pub const UPLOAD_LIFE: Duration = Duration::from_secs(12 * 3600);
 /// How long the URL of a download works.
 pub const DOWNLOAD_URL_LIFE: Duration = Duration::from_secs(300);
 
-/// How long a link to a group or to the server lasts by default, and at most.
+/// How long a link to a group or to the server lasts by default.
 pub const INVITATION_LIFE: Duration = Duration::from_hours(7 * 24);
+
+/// How long it lasts at most.
 pub const INVITATION_LIFE_MAX: Duration = Duration::from_hours(366 * 24);
 
 /// Pages that a consumer reads from the feed of one shard in a round. They have up to 260,000 rows.
@@ -98,14 +100,31 @@ pub const INCOMING_PER_SERVED_USER: u32 = 10_000;
 /// Names in the text of an incoming webhook that are looked up, to mention their people.
 pub const WEBHOOK_MENTIONS_MAX: usize = 10;
 
+/// Length of the URL of the photo that a backend gives to one of its users. Signed URLs are long.
+pub const PHOTO_URL_BYTES_MAX: usize = 1_024;
+
+/// Values that a backend gives to a channel.
+pub const CHANNEL_VALUES_MAX: usize = 16;
+
+/// Length of the name of such a value.
+pub const CHANNEL_VALUE_NAME_BYTES_MAX: usize = 64;
+
+/// Length of such a value, and of a backend's own id of a channel.
+pub const CHANNEL_VALUE_BYTES_MAX: usize = 256;
+
+/// Channels on one page of those with a value. With all their values, they take up to 550 KB.
+pub const FOUND_CHANNELS_MAX: u32 = 100;
+
 /// Length of the name of an outgoing webhook.
 pub const WEBHOOK_NAME_BYTES_MAX: usize = 64;
 
 /// Length of its URL.
 pub const WEBHOOK_URL_BYTES_MAX: usize = 2_048;
 
-/// Number of headers that its owner adds to its requests, and their bytes in all.
+/// Number of headers that its owner adds to its requests.
 pub const WEBHOOK_HEADERS_MAX: usize = 4;
+
+/// Their length in all.
 pub const WEBHOOK_HEADER_BYTES_MAX: usize = 4_096;
 
 /// Length of its secret, as in Standard Webhooks.

@@ -445,7 +445,7 @@ const FULL: &str = "THRONG_TEST_FULL_DISK";
 #[test]
 fn a_full_disk_refuses_new_accounts_and_loses_none() {
     // A sign-up writes about eight pages of 8 blocks. With these sizes, the disk fills up at different points of it.
-    for blocks in [1_200, 1_216, 1_232, 1_248] {
+    for blocks in [1_400, 1_416, 1_432, 1_448] {
         fill_the_disk_and_restart(blocks);
     }
 }
@@ -512,6 +512,7 @@ const ENDPOINTS: &[&str] = &[
     "delete /v1/me/contacts/{user}",
     "delete /v1/me/photo",
     "delete /v1/requests/{channel}",
+    "delete /v1/service/reports/{report}",
     "delete /v1/threads/{channel}/{seq}",
     "delete /v1/uploads/{upload}",
     "delete /v1/webhooks/{name}",
@@ -563,7 +564,11 @@ const ENDPOINTS: &[&str] = &[
     "get /v1/requests",
     "get /v1/search",
     "get /v1/service/channels",
+    "get /v1/service/channels/{channel}/record",
+    "get /v1/service/records",
+    "get /v1/service/reports",
     "get /v1/service/users/{user}/erasure",
+    "get /v1/service/users/{user}/export",
     "get /v1/threads",
     "get /v1/updates",
     "get /v1/users",
@@ -633,6 +638,8 @@ const ENDPOINTS: &[&str] = &[
     "put /v1/me/contacts/{user}",
     "put /v1/me/photo",
     "put /v1/requests/{channel}",
+    "put /v1/service/channels/{channel}/record",
+    "put /v1/service/users/{user}",
     "put /v1/webhooks/{name}",
 ];
 

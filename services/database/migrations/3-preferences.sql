@@ -1,7 +1,8 @@
 -- What users have set for themselves, on all their devices. Apps define the names that begin with `app.`.
 CREATE TABLE preferences (
-    user_id TEXT NOT NULL REFERENCES accounts (user_id) ON DELETE CASCADE,
-    name    TEXT NOT NULL,
-    value   TEXT NOT NULL, -- JSON
-    PRIMARY KEY (user_id, name)
+    tenant  BIGINT NOT NULL DEFAULT 0,
+    user_id TEXT   NOT NULL,           -- an account, or a user of a backend
+    name    TEXT   NOT NULL,
+    value   TEXT   NOT NULL,           -- JSON
+    PRIMARY KEY (tenant, user_id, name)
 );

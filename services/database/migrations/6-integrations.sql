@@ -12,6 +12,7 @@ CREATE TABLE incoming_webhooks (
     channel    TEXT   NOT NULL,
     name       TEXT   NOT NULL,
     creator    TEXT   NOT NULL,
+    device     TEXT   NOT NULL,             -- the login with which it ends, or empty
     created_ms BIGINT NOT NULL
 );
 
@@ -59,3 +60,24 @@ CREATE TABLE webhook_cursors (
 );
 
 CREATE INDEX webhook_cursors_by_turn ON webhook_cursors (webhook, queued_ms);
+
+-- What backends say about their users, who have no accounts.
+CREATE TABLE backend_users (
+    tenant       BIGINT NOT NULL,
+    user_id      TEXT   NOT NULL,
+    display_name TEXT   NOT NULL,
+    photo        TEXT   NOT NULL, -- a URL, or empty
+    PRIMARY KEY (tenant, user_id)
+);
+
+-- What backends say about their channels. The empty name has a backend's own id of the channel.
+CREATE TABLE channel_data (
+    tenant  BIGINT NOT NULL,
+    channel TEXT   NOT NULL,
+    name    TEXT   NOT NULL,
+    value   TEXT   NOT NULL,
+    PRIMARY KEY (tenant, channel, name)
+);
+
+CREATE INDEX channel_data_by_value ON channel_data (tenant, name, value, channel);
+CREATE UNIQUE INDEX channel_data_by_own_id ON channel_data (tenant, value) WHERE name = '';

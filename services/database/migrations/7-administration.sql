@@ -39,6 +39,7 @@ CREATE TABLE default_groups (
 -- Open reports.
 CREATE TABLE reports (
     id         TEXT   NOT NULL PRIMARY KEY, -- in the order of time
+    queue      BIGINT NOT NULL,             -- the tenant whose backend handles it, or -1 for the moderators
     reporter   TEXT   NOT NULL,
     user_id    TEXT   NOT NULL,
     comment    TEXT   NOT NULL,             -- empty once the reporter is erased
@@ -47,6 +48,7 @@ CREATE TABLE reports (
 );
 
 CREATE INDEX reports_by_reporter ON reports (reporter);
+CREATE INDEX reports_by_queue ON reports (queue, id);
 
 -- What administrators have done. It names people only by their ids, so an erasure need not change it.
 CREATE TABLE admin_log (

@@ -49,7 +49,7 @@ fn tests(postgres: &Postgres, target: &str) -> Result<Tally> {
     let mut tests = cargo();
     tests.args(["test", "--workspace", "--locked", "--test", target, "--", "--ignored", "on_postgresql"]);
     tests.env("THRONG_TEST_POSTGRES_PROGRAMS", postgres.programs());
-    for name in ["MOVED", "RESTORED", "BOTS", "PEOPLE", "ACME"] {
+    for name in ["MOVED", "RESTORED", "BOTS", "PEOPLE", "ACME", "SHOP"] {
         tests.env(format!("THRONG_TEST_{name}"), postgres.database(&format!("{target}_{name}"))?);
     }
     counted(tests.env("THRONG_TEST_POSTGRES", postgres.database(target)?), read_cargo_line)

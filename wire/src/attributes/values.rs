@@ -3,7 +3,8 @@
 use bytes::BytesMut;
 
 use super::{
-    Attributes, AttributesError, AttributesRef, FILES, MENTIONS, REPLY_TO, SILENT, TARGET, THREAD, files,
+    Attributes, AttributesError, AttributesRef, FILES, MENTIONS, REPLY_TO, SILENT, SYSTEM, TARGET, THREAD,
+    files,
 };
 use crate::cause::Cause;
 use crate::ids::{MemberNo, Seq};
@@ -59,7 +60,7 @@ impl AttributesRef<'_> {
             THREAD => read_thread(value).map(drop),
             MENTIONS => read_mentions(value).map(drop),
             FILES => files::check(value),
-            SILENT if !value.is_empty() => Err(Cause::Kind),
+            SILENT | SYSTEM if !value.is_empty() => Err(Cause::Kind),
             _ => Ok(()),
         })
     }
@@ -120,6 +121,14 @@ impl Attributes {
     /// [`AttributesError`] if the attributes become too long, or are silent already.
     pub fn with_silent(&self) -> Result<Self, AttributesError> {
         self.with(SILENT, &[])
+    }
+
+    /// These attributes for a system message (SPEC W-ATT-7).
+    ///
+    /// # Errors
+    /// [`AttributesError`] if the attributes become too long, or have this one already.
+    pub fn with_system(&self) -> Result<Self, AttributesError> {
+        self.with(SYSTEM, &[])
     }
 
     pub(super) fn with(&self, id: u16, value: &[u8]) -> Result<Self, AttributesError> {

@@ -40,6 +40,11 @@ export interface Directory {
    */
   people(text: string): Promise<readonly Profile[]>;
   /**
+   * The names and photos of a channel's present and former members. This is how the users of a backend see each other. Their `name`
+   * is empty, and their `photo` is a whole URL.
+   */
+  profiles(channel: ChannelId): Promise<ReadonlyMap<string, Profile>>;
+  /**
    * Up to 200 people of a team's server, by username. `cursor`: the `next` of the page before. The list is empty if
    * anyone can sign up.
    */

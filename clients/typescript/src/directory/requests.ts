@@ -60,6 +60,17 @@ export function httpDirectory({ token, url }: Server): Directory {
   const server = { token: checkType(token, "token", "function"), url };
   return {
     people: async (text) => (await call<Http.Profiles>(server, "GET", `/v1/users?${query(text)}`)).users.map(profileOf),
+    async profiles(id) {
+      type Page = Http.Profiles & { members: { member: number }[]; more: boolean };
+      const found: Http.Profile[] = [];
+      for (let after: number | undefined = 0; after !== undefined; ) {
+        const path = `${channelPath(id)}/members?profiles=true&former=true&limit=200&after=${after}`;
+        const page: Page = await call(server, "GET", path);
+        found.push(...page.users);
+        after = page.more ? page.members.at(-1)?.member : undefined;
+      }
+      return new Map(found.map((profile) => [profile.id, profileOf(profile)]));
+    },
     async colleagues(cursor = "") {
       const path = `/v1/colleagues${cursor && `?${new URLSearchParams({ cursor: checkType(cursor, "cursor", "string") })}`}`;
       const { users, next } = await call<Http.Profiles & { next?: string }>(server, "GET", path);

@@ -25,9 +25,11 @@ export const flagsOf = ({ state, mutedUntil }: Mark) => ({
 export const flagChanges = (changes: Partial<ChannelFlags>): { flag: Flag; value: number }[] =>
   Object.entries(checkType(changes, "flags", "object")).map(([name, value]) => {
     const flag: Flag = FLAGS.indexOf(checkChoice(name, "flag", FLAGS)) + Flag.Notify;
-    if (flag === Flag.Notify) value = NOTIFY.indexOf(checkChoice(value as ChannelFlags["notify"], name, NOTIFY));
+    if (flag === Flag.Notify) {
+      return { flag, value: NOTIFY.indexOf(checkChoice(value as ChannelFlags["notify"], name, NOTIFY)) };
+    }
     return {
       flag,
-      value: flag > Flag.MutedUntil ? +checkType(value, name, "boolean") : checkTime(value as number, name),
+      value: flag === Flag.MutedUntil ? checkTime(value as number, name) : +checkType(value, name, "boolean"),
     };
   });

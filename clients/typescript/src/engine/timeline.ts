@@ -9,7 +9,7 @@ import type { ChannelEvent } from "../api.js";
 import { EVENTS_MAX, HELD_MAX } from "../base/limits.js";
 import { decodeText, toHex } from "../wire/bytes.js";
 import type { Fields, PageEvent } from "../wire/frames.js";
-import { Attribute, isEncrypted, Kind, MEMBERSHIP_BYTES, USER_BYTES } from "../wire/values.js";
+import { Attribute, isEncrypted, Kind, MEMBERSHIP_BYTES, SYSTEM_ATTRIBUTE, USER_BYTES } from "../wire/values.js";
 import { apply, EMPTY, isChange, isThreadOnly, numberIn, numbersIn } from "./changes.js";
 
 /** An event with what is not public. */
@@ -74,6 +74,7 @@ function read({ channel = "", seq, kind, sender, ts, origin, attributes, body }:
     replyTo: numberIn(attributes, Attribute.ReplyTo),
     thread: numberIn(attributes, Attribute.Thread),
     threadOnly: isThreadOnly(attributes),
+    ...(attributes.has(SYSTEM_ATTRIBUTE) && !isSealed && { isSystem: true }),
     replies: 0,
     edited: false,
     deleted: false,

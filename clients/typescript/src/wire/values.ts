@@ -44,6 +44,8 @@ export const enum Attribute {
 export const SILENT_ATTRIBUTE = 7;
 /** The attribute of a message that began a call. */
 export const CALL_ATTRIBUTE = 8;
+/** The attribute of a notice that a backend has sent. */
+export const SYSTEM_ATTRIBUTE = 9;
 /** Follows the number in {@link Attribute.Thread} if the reply is also in the chat. */
 export const ALSO_IN_CHAT = 1;
 /** The member number that mentions all members. */

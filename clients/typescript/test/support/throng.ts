@@ -113,7 +113,7 @@ export class Throng {
     const claims = {
       subject,
       device: device.toString(16).padStart(16, "0"),
-      auth_time: Math.floor(Date.now() / 1_000) - ago,
+      authenticated: Date.now() - ago * 1_000,
     };
     const { access_token } = await (await post("/v1/service/tokens", this.#issue("--service", "shop"), claims)).json();
     return (await post("/v1/me/key-permit", access_token, {})).status;

@@ -9,7 +9,7 @@ use std::net::IpAddr;
 use throng_base::{Instant, Key};
 use throng_wire::frame::{Auth, Hello, Welcome};
 use throng_wire::limits::INFLIGHT_PER_CHANNEL_MAX;
-use throng_wire::{Code, DeviceId, Frame, Tenant, UserId};
+use throng_wire::{Code, DeviceId, Frame, Reach, Tenant, UserId};
 
 use crate::gateway::Gateway;
 use crate::limits::{PENDING_PER_SESSION, SUBSCRIPTIONS_PER_SESSION};
@@ -36,8 +36,8 @@ pub struct Claims {
     pub issued_s: u32,
     /// Whether the token belongs to an account, so that a new one needs the database of accounts.
     pub is_account: bool,
-    /// Whether the user adds others without their consent, unless all tenants need it (SPEC W-CON-1).
-    pub is_colleague: bool,
+    /// Only an account is a colleague, and no account is managed.
+    pub reach: Reach,
 }
 
 /// The expiry and the ticket of a session in [`Phase::Registering`], kept until its WELCOME.
@@ -103,7 +103,7 @@ impl Gateway {
         session.user = claims.user;
         session.device = claims.device;
         session.registration = Registration::new(claims.issued_s, claims.is_account);
-        session.registration.set_colleague(claims.is_colleague);
+        session.registration.set_reach(claims.reach);
         if claims.tenant != Tenant(0) {
             self.tenants.insert(key, claims.tenant);
         }

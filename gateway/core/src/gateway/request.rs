@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use throng_base::{Instant, Key};
 use throng_wire::allowance::Limit;
+use throng_wire::attributes::SYSTEM;
 use throng_wire::code::ClientRule;
 use throng_wire::frame::{
     ChannelClass, Create, ErrorFrame, ErrorScope, Fetch, Frame, Freshness, Inbox, Join, Leave, Moderate,
@@ -12,7 +13,8 @@ use throng_wire::frame::{
 use throng_wire::limits::ATTRIBUTES_MAX;
 use throng_wire::link::{Op, Refusal, Request, ToRouter};
 use throng_wire::{
-    Action, Cause, ChannelId, Code, NodeId, RequestId, Setting, ShardId, Tenant, UserId, UserSeq, varint,
+    Action, Cause, ChannelId, Code, NodeId, Reach, RequestId, Setting, ShardId, Tenant, UserId, UserSeq,
+    varint,
 };
 
 use crate::gateway::Gateway;
@@ -78,6 +80,9 @@ impl Gateway {
         }
         if publish.attributes.as_bytes().len() > ATTRIBUTES_MAX {
             return self.send_refusal(now, key, scope, Cause::Attributes.into());
+        }
+        if publish.attributes.get(SYSTEM).is_some() {
+            return self.send_refusal(now, key, scope, Cause::System.into()); // SPEC W-ATT-7
         }
         // The router checks this as well; checking here saves a round trip.
         if let Err(cause) = Action::read_in(&publish.channel, publish.kind, publish.attributes, publish.body)
@@ -189,9 +194,8 @@ impl Gateway {
     /// Does the same without looking for a shared page.
     pub(crate) fn forward(&mut self, now: Instant, key: Key, purpose: Purpose, op: Op) {
         let Some(session) = self.sessions.get(key) else { return };
-        let is_colleague = session.registration.is_colleague();
-        let from =
-            Requester { tenant: self.tenant(key), user: session.user, device: session.device, is_colleague };
+        let reach = session.registration.reach();
+        let from = Requester { tenant: self.tenant(key), user: session.user, device: session.device, reach };
         if let Op::Subscribe(Subscribe { channel, .. }) = &op {
             self.subscription_asked(key, channel);
         }
@@ -214,6 +218,9 @@ impl Gateway {
             op,
         };
         match place {
+            _ if from.reach == Reach::Managed && adds_people(&from, &pending.op) => {
+                self.fail(now, pending, Cause::Managed.into()) // SPEC W-AUTH-9
+            }
             Some(_) => self.send(pending),
             None => self.fail(now, pending, unavailable()),
         }
@@ -251,13 +258,13 @@ impl Gateway {
     }
 
     fn send(&mut self, pending: Pending) {
-        let Requester { tenant, user, device, is_colleague } = pending.from;
+        let Requester { tenant, user, device, reach } = pending.from;
         let node = pending.node;
         let op = pending.op.clone();
         self.counters.requests += 1;
         let id = self.pending.insert(pending);
-        let needs_consent =
-            matches!(op, Op::Create(_) | Op::Join(_)) && self.config.consent.includes(tenant, is_colleague);
+        let needs_consent = matches!(op, Op::Create(_) | Op::Join(_))
+            && self.config.consent.includes(tenant, reach == Reach::Colleague);
         let grant = self.grant(tenant, user);
         let message = ToRouter::Request(Request { id, tenant, user, device, needs_consent, grant, op });
         self.outputs.push_back(Output::ToRouter { node, message });
@@ -372,6 +379,10 @@ fn fault(op: &Op) -> Option<Cause> {
         Op::Configure(configure) => Setting::read_all(configure.changes.as_ref()).err(),
         _ => None,
     }
+}
+
+fn adds_people(from: &Requester, op: &Op) -> bool {
+    matches!(op, Op::Create(_)) || matches!(op, Op::Join(join) if join.user != from.user)
 }
 
 fn direct_channel(tenant: Tenant, user: UserId, Open { peer, is_encrypted }: Open) -> Create {

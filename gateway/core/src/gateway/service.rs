@@ -3,7 +3,7 @@
 
 use throng_base::{Instant, Key};
 use throng_wire::link::{Op, Refusal};
-use throng_wire::{Code, DeviceId, Tenant, UserId};
+use throng_wire::{Code, DeviceId, Reach, Tenant, UserId};
 
 use crate::Output;
 use crate::gateway::Gateway;
@@ -19,8 +19,7 @@ pub struct Requester {
     pub tenant: Tenant,
     pub user: UserId,
     pub device: DeviceId,
-    /// See [`Claims::is_colleague`](crate::Claims::is_colleague).
-    pub is_colleague: bool,
+    pub reach: Reach,
 }
 
 impl Gateway {

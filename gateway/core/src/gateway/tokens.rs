@@ -185,7 +185,7 @@ impl Gateway {
                 let is_same = claims.issued_s == session.registration.issued_s()
                     && TICK * expiry.0.abs_diff(session.deadline.0) < Duration::from_secs(1);
                 session.registration.set_token(claims.issued_s, claims.is_account);
-                session.registration.set_colleague(claims.is_colleague);
+                session.registration.set_reach(claims.reach);
                 if !is_same {
                     self.set_expiry(now, key, expiry);
                 }

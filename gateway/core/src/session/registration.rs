@@ -1,6 +1,6 @@
 //! The registration of a session at its user's shard, and the inbox position it knows.
 
-use throng_wire::UserSeq;
+use throng_wire::{Reach, UserSeq};
 
 /// The registration of a session at its user's shard, which sends hints and logouts to registered sessions.
 ///
@@ -14,7 +14,7 @@ pub(crate) struct Registration {
     user_seq: [u8; 6],
     /// When the session's token was issued, Unix seconds.
     issued_s: u32,
-    /// [`OF_COLLEAGUE`], and the low bits of the generation in which the shard was last asked. Each new generation starts
+    /// [`UNUSUAL_REACH`], and the low bits of the generation in which the shard was last asked. Each new generation starts
     /// a scan of all sessions, so none falls 32,768 behind.
     generation: u16,
     /// A combination of [`KNOWN`], [`HIDES_READS`], [`ASKED`] and [`OF_ACCOUNT`], and four bits for [`Self::lead`].
@@ -31,8 +31,8 @@ const ASKED: u8 = 4;
 /// The session's token belongs to an account.
 const OF_ACCOUNT: u8 = 8;
 
-/// The session's token belongs to a colleague. This bit is next to the generation, because `state` is full.
-const OF_COLLEAGUE: u16 = 1 << 15;
+/// The session's token belongs to a colleague or, if it is not of an account, to a managed user. This bit is next to the generation, because `state` is full.
+const UNUSUAL_REACH: u16 = 1 << 15;
 
 /// The lead of EXPIRING plus one is in the bits from here on; 0 if the frame was sent.
 const LEAD_SHIFT: u8 = 4;
@@ -72,17 +72,22 @@ impl Registration {
         self.state & OF_ACCOUNT != 0
     }
 
-    pub(crate) fn is_colleague(self) -> bool {
-        self.generation & OF_COLLEAGUE != 0
+    pub(crate) fn reach(self) -> Reach {
+        match (self.generation & UNUSUAL_REACH != 0, self.is_account()) {
+            (false, _) => Reach::Usual,
+            (true, true) => Reach::Colleague,
+            (true, false) => Reach::Managed,
+        }
     }
 
-    pub(crate) fn set_colleague(&mut self, is_colleague: bool) {
-        self.generation = (self.generation & !OF_COLLEAGUE) | if is_colleague { OF_COLLEAGUE } else { 0 };
+    pub(crate) fn set_reach(&mut self, reach: Reach) {
+        let bit = if reach == Reach::Usual { 0 } else { UNUSUAL_REACH };
+        self.generation = (self.generation & !UNUSUAL_REACH) | bit;
     }
 
     /// Notes a request to register in this generation. Returns false if there already was one.
     pub(crate) fn begin(&mut self, generation: u32) -> bool {
-        let generation = (self.generation & OF_COLLEAGUE) | (generation as u16 & !OF_COLLEAGUE);
+        let generation = (self.generation & UNUSUAL_REACH) | (generation as u16 & !UNUSUAL_REACH);
         if self.state & ASKED != 0 && self.generation == generation {
             return false;
         }

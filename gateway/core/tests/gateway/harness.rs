@@ -16,7 +16,7 @@ use throng_wire::frame::{
 use throng_wire::link::{Answer, Op, Refusal, Reply, Request, SessionRef, ToGateway, ToRouter};
 use throng_wire::{
     Attempt, Attributes, AttributesRef, ChannelId, ClientMsgId, Code, DeviceId, Epoch, Event, MemberNo,
-    NodeId, Origin, RequestId, Seq, ServerTs, ShardId, Tenant, UserId, UserSeq,
+    NodeId, Origin, Reach, RequestId, Seq, ServerTs, ShardId, Tenant, UserId, UserSeq,
 };
 use throng_ws::{Decoder, Header, Item, Kind, Limits, Opcode, Role, apply_mask, encode_header};
 
@@ -209,7 +209,7 @@ impl World {
             expires_ms: wall_ms + left_ms,
             issued_s: self.issued_s,
             is_account: self.is_account,
-            is_colleague: false,
+            reach: Reach::Usual,
         };
         let token = format!("{name}/{device}/{}", self.tokens.len()).into_bytes();
         self.tokens.insert(token.clone(), Ok(claims));

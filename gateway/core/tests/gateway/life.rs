@@ -6,7 +6,7 @@ use throng_gateway_core::{Denial, Gateway, GatewayConfig, Phase, Rate, SessionKe
 use throng_wire::allowance::Allowances;
 use throng_wire::frame::{Auth, Close, Frame, Hello, Ping, Pong, Register, Split, Unsubscribe, split};
 use throng_wire::link::{Op, SessionRef, ToRouter};
-use throng_wire::{Code, Epoch, Tenant};
+use throng_wire::{Code, Epoch, Reach, Tenant};
 use throng_ws::Opcode;
 
 use crate::harness::{LOCALHOST, NODE, SHARDS, UPGRADE, WALL_MS, World, channel, masked, publish, user};
@@ -36,7 +36,7 @@ fn hello_and_auth_in_one_flight_are_answered_by_welcome() {
         expires_ms: WALL_MS + 1_000,
         issued_s: 0,
         is_account: false,
-        is_colleague: false,
+        reach: Reach::Usual,
     };
     gateway.handle_authenticated(now, key, Ok(claims), &[]);
     world.pump();

@@ -6,14 +6,14 @@ use throng_gateway_core::Requester;
 use throng_wire::frame::{Online, Register, Sync, Synced};
 use throng_wire::limits::ONLINE_USERS_MAX;
 use throng_wire::link::{Answer, Op, Refusal, SessionRef};
-use throng_wire::{Code, DeviceId, Epoch, NodeId, Tenant, UserSeq};
+use throng_wire::{Code, DeviceId, Epoch, NodeId, Reach, Tenant, UserSeq};
 
 use crate::harness::{NODE, OTHER, World, channel, user};
 
 const SYNC: Op = Op::Sync(Sync { after: UserSeq(0), epoch: Epoch(1), limit: 10, newest: false });
 
 fn alice() -> Requester {
-    Requester { tenant: Tenant(7), user: user("alice"), device: DeviceId(9), is_colleague: false }
+    Requester { tenant: Tenant(7), user: user("alice"), device: DeviceId(9), reach: Reach::Usual }
 }
 
 fn synced() -> Answer {

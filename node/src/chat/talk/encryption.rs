@@ -79,7 +79,7 @@ async fn permit(args: &ConnectArgs, connection: &Connection, subject: &str) -> R
     let minter = token::minter(&args.data_dir.join("keys"))?;
     let now_s = unix_millis() / 1_000;
     let mut api = Api::new(&connection.options).map_err(|e| failed("--replace needs HTTP", &e))?;
-    api.set_token(minter.mint_in(Tenant(0), subject, device.id, now_s, 60, Some(now_s)));
+    api.set_token(minter.mint_in(Tenant(0), subject, device.id, now_s, 60, (Some(now_s), false)));
     let answer = api.post("/v1/me/key-permit", &serde_json::json!({})).await;
     answer.map(drop).map_err(|e| failed("cannot replace the key", &e))
 }

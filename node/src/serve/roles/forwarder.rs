@@ -31,8 +31,8 @@ impl Forwarder {
         let (sender, receiver) = oneshot::channel();
         // The receiver is gone if the client has given up.
         let reply = Box::new(move |result| drop(sender.send(result)));
-        let Bearer { tenant, user, device, is_colleague, .. } = from;
-        let request = ServiceRequest { from: Requester { tenant, user, device, is_colleague }, op, reply };
+        let Bearer { tenant, user, device, reach, .. } = from;
+        let request = ServiceRequest { from: Requester { tenant, user, device, reach }, op, reply };
         let sent = match self.loop_of(from.user) {
             Some(handle) => handle.send(LoopInput::Request(Box::new(request))).map_err(|_| busy()),
             None => Err(unavailable()),

@@ -252,8 +252,8 @@ impl Process {
     }
 }
 
-fn bearer(Claims { tenant, user, device, issued_s, is_colleague, .. }: Claims) -> Bearer {
-    Bearer { tenant, user, device, issued_s, is_service: false, is_colleague }
+fn bearer(Claims { tenant, user, device, issued_s, reach, .. }: Claims) -> Bearer {
+    Bearer { tenant, user, device, issued_s, is_service: false, reach }
 }
 
 impl Host for Process {
@@ -276,9 +276,9 @@ impl Host for Process {
         subject: &str,
         device: DeviceId,
         valid: Duration,
-        auth_time_s: Option<u64>,
+        claims: (Option<u64>, bool),
     ) -> String {
-        self.tokens.issue_in(tenant, subject, device, valid, auth_time_s)
+        self.tokens.issue_in(tenant, subject, device, valid, claims)
     }
 
     fn verify_service(&self, token: &str) -> Result<(String, Bearer), (Code, &'static str)> {

@@ -69,8 +69,9 @@ fn only_the_tokens_of_accounts_are_marked() {
 fn only_an_account_can_be_a_colleague() {
     let cluster = Cluster::new();
     let tokens = cluster.tokens();
-    let is_colleague =
-        |token: String, now_ms| tokens.verify(token.as_bytes(), false, now_ms).map(|it| it.is_colleague);
+    let is_colleague = |token: String, now_ms| {
+        tokens.verify(token.as_bytes(), false, now_ms).map(|it| it.reach == Reach::Colleague)
+    };
     for claim in [true, false] {
         let token = tokens.issue("alice", DeviceId(1), Duration::from_secs(900), claim);
         assert_eq!(is_colleague(token, unix_millis()), Ok(claim));

@@ -10,7 +10,7 @@
 
 use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::{StateRead, Table};
-use throng_wire::attributes::CALL;
+use throng_wire::attributes::{CALL, SYSTEM};
 use throng_wire::cause::Cause;
 use throng_wire::emoji::is_same;
 use throng_wire::event::{Event, EventKind, Origin};
@@ -77,7 +77,9 @@ impl Channel {
         let Some(target) = self.message(state, replica, number, seq)? else {
             return Ok(Err(Cause::NoMessage));
         };
-        let operation = match (action, target.event.sender == number) {
+        // The text of a system message is the backend's (SPEC W-ATT-7).
+        let is_own = target.event.sender == number && target.event.attributes.as_ref().get(SYSTEM).is_none();
+        let operation = match (action, is_own) {
             // The text of a call is the server's, and apps do not show it.
             (Action::Edit { .. }, true) if target.event.attributes.as_ref().get(CALL).is_none() => {
                 Operation::EditOwn

@@ -100,7 +100,7 @@ fn other_shards_channels_do_not_exist_here() {
             .apply(shard, Applied { index: 1, term: 1 }, &entry, &mut outcomes, &mut NoEffects)
             .expect("valid");
     }
-    assert_eq!(outcomes[0], refused(Code::NOT_FOUND));
+    assert_eq!(outcomes[0], Outcome::Refused(throng_wire::cause::Cause::NotMember));
     assert!(matches!(outcomes[1], Outcome::Channel { head: Seq(1), member: MemberNo(1), .. }));
 }
 

@@ -1,6 +1,6 @@
 //! The sender of a request.
 
-use throng_wire::{DeviceId, Tenant, UserId};
+use throng_wire::{DeviceId, Reach, Tenant, UserId};
 
 /// The user and the device that an access token belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -12,8 +12,8 @@ pub struct Bearer {
     pub issued_s: u32,
     /// Whether the request has a service token. Its rate and revocation are checked instead of the user's.
     pub is_service: bool,
-    /// Whether the user was a colleague when the token was issued (SPEC W-CON-1).
-    pub is_colleague: bool,
+    /// As it was when the token was issued.
+    pub reach: Reach,
 }
 
 impl Bearer {
@@ -24,6 +24,6 @@ impl Bearer {
 
     /// Returns a user for whom the server acts, without a token.
     pub fn of(tenant: Tenant, user: UserId) -> Self {
-        Self { tenant, user, device: DeviceId(0), issued_s: 0, is_service: false, is_colleague: false }
+        Self { tenant, user, device: DeviceId(0), issued_s: 0, is_service: false, reach: Reach::Usual }
     }
 }

@@ -48,6 +48,8 @@ pub(crate) fn routes() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(reports::list_reports))
         .routes(routes!(reports::list_reported_files))
         .routes(routes!(reports::close_report))
+        .routes(routes!(reports::list_tenant_reports))
+        .routes(routes!(reports::close_tenant_report))
         .routes(routes!(retention::list_retention_rules, retention::set_retention_rule))
         .routes(routes!(grants::list_grants, grants::set_grant))
         .routes(routes!(server::set_sign_up))

@@ -1,22 +1,24 @@
 //! Reports of people and their messages. The server copies the messages with the reporter's rights, so they are genuine,
-//! and their sender cannot take them back.
+//! and their sender cannot take them back. Moderators handle the reports of accounts, and a backend those of its users.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use axum::extract::State;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use serde::{Deserialize, Serialize};
 use throng_api_core::Bearer;
-use throng_database::{ACCOUNTS_TENANT, ReportRow, ServerRole};
+use throng_database::{ACCOUNTS_TENANT, Queue, ReportRow, ServerRole};
 use throng_wire::frame::{EraseMessages, FindSent};
 use throng_wire::{ChannelId, Code, ContentState, EventKind, Seq, UserId};
 use utoipa::ToSchema;
 
 use super::{Position, Staff, checked_ascii, surplus, word};
+use crate::app::App;
 use crate::app::caller::Caller;
 use crate::app::counters::Change;
-use crate::app::extract::{Client, Json, Path, Query, id};
+use crate::app::extract::{Backend, Client, Json, Path, Query, id};
 use crate::channels::events::fitting;
 use crate::limits::{
     ADMIN_PAGE, OPEN_REPORTS_PER_PERSON, REPORT_COMMENT_CHARS, REPORTED_MESSAGES_MAX, REPORTED_TEXT_BYTES,
@@ -81,6 +83,9 @@ struct Report {
     user: String,
     reporter: String,
     comment: String,
+    /// The channel of the messages. Only a backend gets it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    channel: Option<String>,
     /// Unix milliseconds.
     created: u64,
     #[serde(flatten)]
@@ -107,7 +112,8 @@ struct Filed {
 
 /// Report a person, or some of their messages
 ///
-/// The moderators of the server see the report with your name. A reported member is not told.
+/// The moderators of the server see the report with your name. If you have no account, your backend gets it instead. A reported
+/// member is not told.
 #[utoipa::path(post, path = "/v1/reports", tag = "people", responses(
     (status = 202, description = "The report is about the only admin, so only the operator sees it.", body = Filed),
     (status = 204, description = "The report is in the queue."),
@@ -121,9 +127,11 @@ pub(super) async fn file_report(
 ) -> Result<Response, Problem> {
     let app = &caller.app;
     let user: UserId = id(&new.user)?;
-    let reporter = app.person(caller.bearer).await?;
+    let Bearer { tenant, user: reporter, .. } = caller.bearer;
+    let account = app.any_person(caller.bearer).await?;
+    let queue = if account.is_some() { Queue::Moderators } else { Queue::Backend(tenant) };
     let store = app.store().await?;
-    if reporter.is_bot || reporter.user == user {
+    if account.is_some_and(|account| account.is_bot) || reporter == user {
         return Err(Problem::new(Code::FORBIDDEN, "Only people can report, and only others."));
     }
     if new.messages.len() > REPORTED_MESSAGES_MAX || new.comment.chars().count() > REPORT_COMMENT_CHARS {
@@ -134,14 +142,15 @@ pub(super) async fn file_report(
     }
     let messages = match (&new.channel, new.messages.is_empty()) {
         (Some(channel), false) => copy(&caller, user, id(channel)?, &new.messages).await?,
-        (None, true) if store.listed(user).await?.is_some() => Vec::new(),
+        (None, true) if queue != Queue::Moderators || store.listed(user).await?.is_some() => Vec::new(),
         (None, true) => return Err(Problem::new(Code::NOT_FOUND, "There is no such account.")),
         _ => return Err(Problem::new(Code::PROTOCOL, "Pass both `channel` and `messages`, or neither.")),
     };
     let stored: Stored = (new.channel, Complaint { reason: new.reason, messages });
     if !store
         .add_report(
-            reporter.user,
+            queue,
+            reporter,
             user,
             &new.comment.replace('\0', ""),
             &serde_json::json!(stored).to_string(),
@@ -152,7 +161,10 @@ pub(super) async fn file_report(
             format!("You have {OPEN_REPORTS_PER_PERSON} open reports. Wait until a moderator has seen them.");
         return Err(Problem::new(Code::LIMIT, sentence));
     }
-    app.counters.count_change(Change::Report, client, &reporter.user);
+    app.counters.count_change(Change::Report, client, &reporter);
+    if queue != Queue::Moderators {
+        return Ok(StatusCode::NO_CONTENT.into_response());
+    }
     Ok(match store.rank(user).await? == ServerRole::Member || store.has_other_staff(user).await? {
         true => StatusCode::NO_CONTENT.into_response(),
         false => (StatusCode::ACCEPTED, Json(Filed { only_for_operator: true })).into_response(),
@@ -179,7 +191,12 @@ async fn copy(
         let event =
             page.events.first().filter(|it| it.seq.0 == seq && it.kind == EventKind::MESSAGE && !is_erased);
         let event = event.ok_or_else(unknown)?;
-        if caller.app.ask(Bearer::of(ACCOUNTS_TENANT, user), FindSent { channel }).await.map_err(hide)?.member
+        if caller
+            .app
+            .ask(Bearer::of(caller.bearer.tenant, user), FindSent { channel })
+            .await
+            .map_err(hide)?
+            .member
             != event.sender
         {
             return Err(unknown());
@@ -196,25 +213,52 @@ async fn copy(
     Ok(messages)
 }
 
-impl Staff {
-    /// No one handles the reports about themselves and their programs.
-    async fn reports(&self, from: Option<&str>, limit: u32) -> Result<Vec<(ReportRow, Stored)>, Problem> {
-        let rows = self
-            .app
-            .store()
-            .await?
-            .reports(checked_ascii(from)?.unwrap_or_default(), self.user(), limit)
-            .await?;
-        let read = |row: ReportRow| serde_json::from_str(&row.content).map(|stored| (row, stored));
-        rows.into_iter()
-            .map(read)
-            .collect::<Result<_, _>>()
-            .map_err(|_| Problem::internal(&"a report is malformed"))
-    }
+/// Returns the reports of a queue from an id on. No one handles those about themselves and their programs.
+async fn waiting(
+    app: &App,
+    (queue, handler): (Queue, UserId),
+    from: Option<&str>,
+    limit: u32,
+) -> Result<Vec<(ReportRow, Stored)>, Problem> {
+    let rows =
+        app.store().await?.reports(queue, checked_ascii(from)?.unwrap_or_default(), handler, limit).await?;
+    let read = |row: ReportRow| serde_json::from_str(&row.content).map(|stored| (row, stored));
+    rows.into_iter()
+        .map(read)
+        .collect::<Result<_, _>>()
+        .map_err(|_| Problem::internal(&"a report is malformed"))
+}
 
+async fn page(
+    app: &App,
+    (queue, handler): (Queue, UserId),
+    cursor: Option<&str>,
+) -> Result<Json<Reports>, Problem> {
+    let mut rows = waiting(app, (queue, handler), cursor, ADMIN_PAGE + 1).await?;
+    let next = surplus(&mut rows).map(|(row, _)| row.id);
+    let users = BTreeSet::from_iter(rows.iter().flat_map(|(row, _)| [row.user, row.reporter]));
+    let tenant = if let Queue::Backend(tenant) = queue { tenant } else { ACCOUNTS_TENANT };
+    let users = app.profiles(tenant, &Vec::from_iter(users)).await?;
+    let report = |(row, (channel, complaint)): (ReportRow, Stored)| Report {
+        id: row.id,
+        user: row.user.to_string(),
+        reporter: row.reporter.to_string(),
+        comment: row.comment,
+        channel: channel.filter(|_| queue != Queue::Moderators),
+        created: row.created_ms,
+        complaint,
+    };
+    Ok(Json(Reports { reports: rows.into_iter().map(report).collect(), users, next }))
+}
+
+fn no_report() -> Problem {
+    Problem::new(Code::NOT_FOUND, "There is no such open report.")
+}
+
+impl Staff {
     async fn report(&self, id: &str) -> Result<(ReportRow, Stored), Problem> {
-        let found = self.reports(Some(id), 1).await?.pop().filter(|(row, _)| row.id == id);
-        found.ok_or_else(|| Problem::new(Code::NOT_FOUND, "There is no such open report."))
+        let found = waiting(&self.app, (Queue::Moderators, self.user()), Some(id), 1).await?.pop();
+        found.filter(|(row, _)| row.id == id).ok_or_else(no_report)
     }
 }
 
@@ -226,21 +270,38 @@ pub(super) async fn list_reports(
     staff: Staff,
     Query(Position { cursor }): Query<Position>,
 ) -> Result<Json<Reports>, Problem> {
-    let mut rows = staff.reports(cursor.as_deref(), ADMIN_PAGE + 1).await?;
-    let next = surplus(&mut rows).map(|(row, _)| row.id);
-    let users = rows.iter().flat_map(|(row, _)| [row.user, row.reporter]).collect();
-    let users = staff.profiles(users).await?;
-    let reports = rows.into_iter().map(
-        |(ReportRow { id, reporter, user, comment, created_ms, .. }, (_, complaint))| Report {
-            id,
-            user: user.to_string(),
-            reporter: reporter.to_string(),
-            comment,
-            created: created_ms,
-            complaint,
-        },
-    );
-    Ok(Json(Reports { reports: reports.collect(), users, next }))
+    page(&staff.app, (Queue::Moderators, staff.user()), cursor.as_deref()).await
+}
+
+/// List what your users have reported
+#[utoipa::path(get, path = "/v1/service/reports", tag = "backend", responses(
+    (status = 200, description = "Up to 100 open reports.", body = Reports),
+    (status = 403, description = "This needs a service token.", body = Problem),
+), params(Position))]
+pub(super) async fn list_tenant_reports(
+    State(app): State<Arc<App>>,
+    Backend(service): Backend,
+    Query(Position { cursor }): Query<Position>,
+) -> Result<Json<Reports>, Problem> {
+    page(&app, (Queue::Backend(service.tenant), service.user), cursor.as_deref()).await
+}
+
+/// Close a report of one of your users
+///
+/// To delete its messages or to ban their sender, act for an owner of the channel.
+#[utoipa::path(delete, path = "/v1/service/reports/{report}", tag = "backend", responses(
+    (status = 204, description = "The report and its copies are deleted."),
+    (status = 403, description = "This needs a service token.", body = Problem),
+    (status = 404, description = "There is no such open report.", body = Problem),
+))]
+pub(super) async fn close_tenant_report(
+    State(app): State<Arc<App>>,
+    Backend(service): Backend,
+    Path(report): Path<String>,
+) -> Result<StatusCode, Problem> {
+    checked_ascii(Some(&report))?;
+    let was_open = app.store().await?.delete_report(Queue::Backend(service.tenant), &report).await?;
+    was_open.then_some(StatusCode::NO_CONTENT).ok_or_else(no_report)
 }
 
 /// Get the URLs of a reported message's files
@@ -308,6 +369,6 @@ pub(super) async fn close_report(
             _ => {} // the chat may have been deleted
         }
     }
-    staff.app.store().await?.delete_report(&row.id).await?;
+    staff.app.store().await?.delete_report(Queue::Moderators, &row.id).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -295,16 +295,27 @@ impl App {
         self.account_of(bearer).await
     }
 
+    /// Does the same as [`App::person`], but returns `None` for a user of a backend.
+    pub(crate) async fn any_person(&self, bearer: Bearer) -> Result<Option<Person>, Problem> {
+        self.allowances.admit(bearer)?;
+        let person = self.account_if_any(bearer).await?;
+        self.allowances.pay(bearer)?;
+        Ok(person)
+    }
+
     async fn account_of(&self, bearer: Bearer) -> Result<Person, Problem> {
+        self.account_if_any(bearer).await?.ok_or_else(no_account)
+    }
+
+    async fn account_if_any(&self, bearer: Bearer) -> Result<Option<Person>, Problem> {
         let person = self.store().await?.person_on(bearer.user, bearer.device).await?;
         if let Some(person) = person.filter(|_| bearer.tenant == ACCOUNTS_TENANT) {
-            return Ok(person);
+            return Ok(Some(person));
         }
         if self.has_login(bearer).await? == Some(false) {
             return Err(login_ended());
         }
-        self.check_login(bearer).await?;
-        Err(Problem::new(Code::FORBIDDEN, "This token is valid, but its user has no account on this server."))
+        self.check_login(bearer).await.map(|()| None)
     }
 
     /// Returns the database if a user of this tenant can have an account in it.
@@ -363,6 +374,10 @@ impl App {
             monitor.close().await;
         }
     }
+}
+
+pub(crate) fn no_account() -> Problem {
+    Problem::new(Code::FORBIDDEN, "This token is valid, but its user has no account on this server.")
 }
 
 fn at_site(device: impl std::hash::Hash) -> impl std::hash::Hash {

@@ -46,11 +46,13 @@ pub struct IntegrationOptions {
     pub bots_per_account: u8,
     /// The URLs of outgoing webhooks that need neither TLS nor a public address.
     pub private_urls: Vec<String>,
+    /// Whether the tokens that backends ask for let their users create chats and add people, unless a backend says so itself.
+    pub users_may_add: Option<bool>,
 }
 
 impl Default for IntegrationOptions {
     fn default() -> Self {
-        Self { bots_per_account: 20, private_urls: Vec::new() }
+        Self { bots_per_account: 20, private_urls: Vec::new(), users_may_add: None }
     }
 }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde::Serialize;
-use throng_wire::attributes::{CALL, FILES, MENTIONS, REPLY_TO, SILENT, TARGET, THREAD};
+use throng_wire::attributes::{CALL, FILES, MENTIONS, REPLY_TO, SILENT, SYSTEM, TARGET, THREAD};
 use throng_wire::event::{Membership, Restriction, Standing};
 use throng_wire::frame::{CallStatus, CallUpdate};
 use throng_wire::{ChannelId, ContentState, EventChange, EventKind, MessageId, Reaction, varint};
@@ -82,6 +82,9 @@ pub(crate) struct Event {
     /// True if the message has caused no push notification. Otherwise it is missing.
     #[serde(skip_serializing_if = "Option::is_none")]
     silent: Option<bool>,
+    /// True if a backend has sent the message as a notice. Otherwise it is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    system: Option<bool>,
     /// Only if the message began a call.
     #[serde(skip_serializing_if = "Option::is_none")]
     call: Option<CallKind>,
@@ -184,9 +187,9 @@ impl Event {
         };
         let attributes = event.attributes.as_ref();
         let number = |id| attributes.get(id).and_then(|mut value| varint::decode(&mut value).ok());
-        let others = attributes
-            .iter()
-            .filter(|(id, _)| ![TARGET, THREAD, REPLY_TO, MENTIONS, FILES, SILENT, CALL].contains(id));
+        let others = attributes.iter().filter(|(id, _)| {
+            ![TARGET, THREAD, REPLY_TO, MENTIONS, FILES, SILENT, CALL, SYSTEM].contains(id)
+        });
         Self {
             id: MessageId { ts: event.ts, seq: event.seq, channel }.to_string(),
             seq: event.seq.0,
@@ -208,6 +211,7 @@ impl Event {
             mentions: attributes.mentions().iter().map(|member| member.0).collect(),
             files: attributes.files().into_iter().map(File::from).collect(),
             silent: attributes.get(SILENT).map(|_| true),
+            system: attributes.get(SYSTEM).map(|_| true),
             call: attributes
                 .get(CALL)
                 .map(|value| if value == [1] { CallKind::Video } else { CallKind::Voice }),

@@ -11,7 +11,7 @@ use throng_base::network_of;
 use throng_database::{Listed, ServerRole, SignUp};
 use throng_runtime::unix_millis;
 use throng_wire::frame::{self, Configure, Describe, Redeem, Summarize, Summary};
-use throng_wire::{Code, Setting, Tenant, UserId};
+use throng_wire::{Cause, Code, Reach, Setting, Tenant, UserId};
 use utoipa::ToSchema;
 
 use super::Channel;
@@ -88,6 +88,9 @@ pub(crate) async fn create_invitation(
     let channel = id(&channel)?;
     let Bearer { tenant, user: inviter, .. } = caller.bearer;
     let life = life_of(new.expires_in)?;
+    if caller.bearer.reach == Reach::Managed {
+        return Err(Cause::Managed.into());
+    }
     if caller.is_bot().await? {
         return Err(Problem::new(Code::FORBIDDEN, "A bot cannot make links, which would outlast its keys."));
     }

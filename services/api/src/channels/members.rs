@@ -9,6 +9,7 @@ use utoipa::ToSchema;
 use super::{Channel, RoleName, limit};
 use crate::app::caller::Caller;
 use crate::app::extract::{Json, Path, Query, id};
+use crate::people::Profile;
 use crate::problem::Problem;
 
 /// A member of a channel.
@@ -34,6 +35,9 @@ pub(crate) struct Members {
     members: Vec<Member>,
     /// Whether more follow after the last number.
     more: bool,
+    /// With `profiles`: those of the members who have one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    users: Option<Vec<Profile>>,
 }
 
 /// Which members to list.
@@ -50,6 +54,9 @@ pub(crate) struct Range {
     /// Whether to include former members, to find the senders of old events.
     #[serde(default)]
     former: bool,
+    /// Whether the answer also has their names and photos.
+    #[serde(default)]
+    profiles: bool,
 }
 
 /// List members
@@ -78,13 +85,16 @@ pub(super) async fn listed(
     let limit = limit(range.limit, 100, MEMBERS_PAGE_MAX)?;
     let frame::MembersPage { more, members, .. } =
         caller.ask(frame::Members { channel, after, limit, list }).await?;
+    let ids = Vec::from_iter(members.iter().map(|member| member.user));
+    let users =
+        if range.profiles { Some(caller.app.profiles(caller.bearer.tenant, &ids).await?) } else { None };
     let members = members.into_iter().map(|member| Member {
         member: member.member.0,
         user: member.user.to_string(),
         role: member.role.into(),
         until: Some(member.until.0).filter(|until| *until > 0),
     });
-    Ok(Json(Members { members: members.collect(), more }))
+    Ok(Json(Members { members: members.collect(), more, users }))
 }
 
 /// Join an open channel, or add someone to a channel

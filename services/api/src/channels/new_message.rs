@@ -40,6 +40,9 @@ pub(crate) struct NewMessage {
     /// Whether the message causes no push notification.
     #[serde(default)]
     silent: bool,
+    /// Whether apps should show it as a notice, and not as the words of its user. It needs a service token.
+    #[serde(default)]
+    pub(super) system: bool,
     /// Attributes of your application by their numbers, 64 to 65535, in base64. All attributes together have up to 1 KiB.
     #[serde(default, deserialize_with = "first_attributes")]
     attributes: BTreeMap<String, String>,
@@ -101,6 +104,9 @@ impl NewMessage {
         }
         if !self.mentions.is_empty() {
             all = all.with_mentions(&self.mentions.iter().copied().map(MemberNo).collect::<Vec<_>>())?;
+        }
+        if self.system {
+            all = all.with_system()?;
         }
         if self.silent { all.with_silent() } else { Ok(all) }
     }

@@ -6,7 +6,7 @@ use axum::http::StatusCode;
 use serde::Serialize;
 use throng_api_core::{Bearer, Sender};
 use throng_wire::frame::{Publish, Published};
-use throng_wire::{Attempt, ChannelId, Content, DeviceId, Reaction};
+use throng_wire::{Attempt, Cause, ChannelId, Content, DeviceId, Reaction};
 use utoipa::ToSchema;
 
 use super::new_message::{NewBody, NewMessage, event};
@@ -48,6 +48,9 @@ pub(crate) async fn send_message(
     Key(key): Key,
     Json(message): Json<NewMessage>,
 ) -> Result<(StatusCode, Json<Stored>), Problem> {
+    if message.system && !caller.bearer.is_service {
+        return Err(Cause::System.into());
+    }
     let content = message.into_content()?;
     let Published { seq, ts, duplicate } = publish(&caller, id(&channel)?, key, content).await?;
     let status = if duplicate { StatusCode::OK } else { StatusCode::CREATED };

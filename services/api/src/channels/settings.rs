@@ -2,6 +2,7 @@
 
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
+use throng_database::ChannelData;
 use throng_wire::{ChannelSettings, Rules, Setting, frame};
 use utoipa::ToSchema;
 
@@ -195,7 +196,12 @@ pub(crate) async fn delete_channel(
     caller: Caller,
     Path(channel): Path<String>,
 ) -> Result<StatusCode, Problem> {
-    caller.ask(frame::CloseChannel { channel: id(&channel)? }).await?;
-    tracing::info!(channel, user = %caller.bearer.user, device = %caller.bearer.device, "a group was deleted");
+    let channel = id(&channel)?;
+    caller.ask(frame::CloseChannel { channel }).await?;
+    if let Ok(store) = caller.app.store().await {
+        // Deleting a group needs no database. A backend can still empty a record that stays.
+        let _ = store.set_channel_data((caller.bearer.tenant, channel), &ChannelData::new()).await;
+    }
+    tracing::info!(%channel, user = %caller.bearer.user, device = %caller.bearer.device, "a group was deleted");
     Ok(StatusCode::NO_CONTENT)
 }

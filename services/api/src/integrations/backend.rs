@@ -30,6 +30,8 @@ pub(crate) struct NewToken {
     /// recent for `POST /v1/me/key-permit`.
     #[schema(example = 1_790_000_000_000_u64)]
     authenticated: Option<u64>,
+    /// Whether the user may create chats, add people and make invitation links. On a public server, it is false by default.
+    may_add: Option<bool>,
 }
 
 /// A token for sessions and for HTTP.
@@ -56,7 +58,7 @@ impl AccessToken {
 pub(crate) async fn issue_token(
     State(app): State<Arc<App>>,
     Backend(service): Backend,
-    Json(NewToken { subject, device, authenticated }): Json<NewToken>,
+    Json(NewToken { subject, device, authenticated, may_add }): Json<NewToken>,
 ) -> Result<(Extension<UserId>, Json<AccessToken>), Problem> {
     let subject = subject.strip_prefix("sub:").unwrap_or(&subject);
     if !(1..=SUBJECT_BYTES_MAX).contains(&subject.len()) {
@@ -65,7 +67,9 @@ pub(crate) async fn issue_token(
     let (_, user) = app.user_of_backend(service, app.host.user_of(subject)).await?;
     app.check_not_erased(Bearer { user, ..service }).await?;
     let auth_time = authenticated.map(|ms| time("authenticated", ms)).transpose()?.map(|ms| ms.0 / 1_000);
-    let token = app.host.issue_in(service.tenant, subject, id(&device)?, ACCESS_TOKEN_TIME, auth_time);
+    let is_managed = may_add.or(app.integrations.options.users_may_add) != Some(true);
+    let token =
+        app.host.issue_in(service.tenant, subject, id(&device)?, ACCESS_TOKEN_TIME, (auth_time, is_managed));
     Ok((Extension(user), AccessToken::json(token, user))) // the audit log names the user
 }
 

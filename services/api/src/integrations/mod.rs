@@ -8,6 +8,7 @@
 
 pub(crate) mod backend;
 pub(crate) mod bots;
+pub(crate) mod channel_data;
 pub(crate) mod webhooks;
 
 use std::net::IpAddr;

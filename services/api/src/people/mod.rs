@@ -1,5 +1,6 @@
 //! Profiles.
 
+pub(crate) mod backend_users;
 pub(crate) mod colleagues;
 pub(crate) mod contacts;
 pub(crate) mod ice;
@@ -17,7 +18,7 @@ use throng_wire::{BlobId, Code, UserId};
 use utoipa::ToSchema;
 
 use crate::app::extract::{Json, Query, Verified};
-use crate::app::{App, login_ended};
+use crate::app::{App, login_ended, no_account};
 use crate::limits::{FOUND_MAX, LOOKUP_MAX};
 use crate::problem::Problem;
 
@@ -27,11 +28,12 @@ pub(crate) struct Profile {
     /// Id of the user in the wire protocol, 32 hexadecimal digits.
     #[schema(example = "00112233445566778899aabbccddeeff")]
     id: String,
+    /// Empty for a user of a backend.
     #[schema(example = "bob")]
     name: String,
     #[schema(example = "Bob Smith")]
     display_name: String,
-    /// The path of the user's photo, which needs no token.
+    /// The path of the user's photo, which needs no token. For a user of a backend, it is a whole URL.
     #[serde(skip_serializing_if = "Option::is_none")]
     photo: Option<String>,
     /// A short note for others. Missing if the person has set none.
@@ -138,12 +140,17 @@ pub(crate) struct Wanted {
 /// Get your own profile
 #[utoipa::path(get, path = "/v1/me", tag = "people", responses(
     (status = 200, description = "Your profile.", body = Profile),
+    (status = 403, description = "You have no account, and no backend has set a profile for you.", body = Problem),
 ))]
 pub(crate) async fn show_me(
     State(app): State<Arc<App>>,
     Verified(bearer): Verified,
 ) -> Result<Json<Profile>, Problem> {
-    let (user, store) = (app.person(bearer).await?.user, app.store().await?);
+    let user = bearer.user;
+    if app.any_person(bearer).await?.is_none() {
+        return app.profiles(bearer.tenant, &[user]).await?.pop().map(Json).ok_or_else(no_account);
+    }
+    let store = app.store().await?;
     let mut profile = Profile::from(store.listed(user).await?.ok_or_else(login_ended)?);
     if profile.oidc.is_some() {
         let account = store.account(&Name::parse(&profile.name)?).await?;
@@ -214,6 +221,9 @@ pub(crate) async fn find_users(
 ) -> Result<Json<Profiles>, Problem> {
     if !bearer.is_service {
         app.person(bearer).await?;
+    }
+    if let (true, None, Some(ids), None) = (bearer.is_service, &wanted.name, &wanted.ids, &wanted.q) {
+        return Ok(Json(Profiles { users: app.profiles(bearer.tenant, &ids_of(ids)?).await? }));
     }
     let Some(store) = app.accounts_of(bearer.tenant).await? else {
         return Ok(Json(Profiles { users: Vec::new() }));

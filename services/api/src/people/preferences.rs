@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use throng_api_core::Bearer;
 use throng_runtime::unix_millis;
-use throng_wire::{Code, ServerTs, UserId, frame};
+use throng_wire::{Code, ServerTs, Tenant, UserId, frame};
 use utoipa::ToSchema;
 
 use crate::app::extract::{Json, Verified, time};
@@ -157,7 +157,8 @@ pub(crate) async fn show_settings(
     State(app): State<Arc<App>>,
     Verified(bearer): Verified,
 ) -> Result<Json<UserSettings>, Problem> {
-    let user = app.person(bearer).await?.user;
+    app.any_person(bearer).await?;
+    let user = (bearer.tenant, bearer.user);
     Ok(Json(stored(&app, user).await?))
 }
 
@@ -174,7 +175,8 @@ pub(crate) async fn change_settings(
     Verified(bearer): Verified,
     Json(change): Json<UserSettingsChange>,
 ) -> Result<Json<UserSettings>, Problem> {
-    let user = app.person(bearer).await?.user;
+    app.any_person(bearer).await?;
+    let user = (bearer.tenant, bearer.user);
     let rows = change.rows()?;
     finish(async move {
         // The shard of the user enforces these settings. In this order, a step that fails neither shows read marks nor
@@ -206,7 +208,7 @@ async fn enforce(app: &App, bearer: Bearer, change: Option<impl frame::Ask>) -> 
     app.ask(bearer, change).await.map(drop)
 }
 
-async fn stored(app: &App, user: UserId) -> Result<UserSettings, Problem> {
+async fn stored(app: &App, user: (Tenant, UserId)) -> Result<UserSettings, Problem> {
     let mut settings = UserSettings {
         read_receipts: true,
         quiet_until: 0,

@@ -3,9 +3,10 @@
 use std::io::{self, Write};
 use std::sync::{Arc, Mutex, PoisonError};
 
+use axum::Extension;
 use axum::body::{Body, Bytes};
 use axum::extract::State;
-use axum::http::{Method, header};
+use axum::http::{HeaderName, Method, header};
 use axum::response::IntoResponse;
 use futures_util::{StreamExt, TryStreamExt, stream};
 use serde_json::{Map, Value, json};
@@ -13,7 +14,7 @@ use throng_api_core::Bearer;
 use throng_database::{ACCOUNTS_TENANT, Link, Purpose};
 use throng_media::{Variant, file_name};
 use throng_wire::frame::{Blob, Describe, Memberships, People, PeopleList};
-use throng_wire::{BlobId, ChannelId, Code, EventKind, Seq};
+use throng_wire::{BlobId, ChannelId, Code, EventKind, Seq, Tenant, UserId};
 use tokio::sync::mpsc;
 use zip::ZipWriter;
 use zip::write::{SimpleFileOptions, StreamWriter};
@@ -25,12 +26,18 @@ use crate::accounts::links::{SecretLink, link_ended};
 use crate::app::App;
 use crate::app::allowances::Downloader;
 use crate::app::caller::Caller;
-use crate::app::extract::{Binary, Client, Json, Path, Verified};
+use crate::app::extract::{Backend, Binary, Client, Json, Path, Verified};
 use crate::app::scan::Scan;
 use crate::channels::events::Event;
 use crate::limits::{EXPORT_ENTRIES_MAX, EXPORT_LINK_LIFE};
 use crate::people::Profile;
 use crate::problem::Problem;
+
+const HEADERS: [(HeaderName, &str); 3] = [
+    (header::CONTENT_TYPE, "application/zip"),
+    (header::CONTENT_DISPOSITION, "attachment; filename=\"throng-export.zip\""),
+    (header::CACHE_CONTROL, "no-store"),
+];
 
 /// Export your data
 ///
@@ -68,13 +75,8 @@ pub(crate) async fn download_export(
     app.admit_login(client)?;
     let link @ Link { user, creator, purpose, .. } =
         app.link(client, &code, &[Purpose::Export, Purpose::AccountExport]).await?;
-    let headers = [
-        (header::CONTENT_TYPE, "application/zip"),
-        (header::CONTENT_DISPOSITION, "attachment; filename=\"throng-export.zip\""),
-        (header::CACHE_CONTROL, "no-store"),
-    ];
     if method == Method::HEAD {
-        return Ok((headers, Body::empty()));
+        return Ok((HEADERS, Body::empty()));
     }
     app.exports.take((user, creator))?;
     // The code is in the path, so it may be in the logs of proxies by now.
@@ -82,11 +84,35 @@ pub(crate) async fn download_export(
         return Err(link_ended());
     }
     app.record(creator, "download export", user, "").await?;
+    let payer = Downloader::Person(Bearer::of(ACCOUNTS_TENANT, creator));
+    Ok((HEADERS, archive(app, (ACCOUNTS_TENANT, user), purpose == Purpose::Export, payer)))
+}
+
+/// Export one of your users
+///
+/// The archive has the user's profile, settings, messages and files. After a failure, the connection ends without the last chunk.
+#[utoipa::path(get, path = "/v1/service/users/{user}/export", tag = "backend", responses(
+    (status = 200, description = "A ZIP archive.", content((Binary = "application/octet-stream"), (Binary = "application/zip"))),
+    (status = 403, description = "This needs a service token, or the user has an account.", body = Problem),
+))]
+pub(crate) async fn export_user(
+    State(app): State<Arc<App>>,
+    Backend(service): Backend,
+    Path(user): Path<String>,
+) -> Result<impl IntoResponse, Problem> {
+    let of @ (_, user) = app.user_of_backend(service, app.user_id(&user)?).await?;
+    app.store().await?;
+    app.exports.take((user, service.user))?;
+    Ok((Extension(user), HEADERS, archive(app, of, true, Downloader::Exempt))) // the audit log names the user
+}
+
+/// Returns a body that is written as the client takes it.
+fn archive(app: Arc<App>, (tenant, user): (Tenant, UserId), has_chats: bool, payer: Downloader) -> Body {
     let (chunks, mut received) = mpsc::channel::<io::Result<Vec<u8>>>(1);
     let body = stream::poll_fn(move |context| received.poll_recv(context)).map_ok(Bytes::from);
-    let body = Arc::clone(&app).throttled(Downloader::Person(Bearer::of(ACCOUNTS_TENANT, creator)), body);
+    let body = Arc::clone(&app).throttled(payer, body);
     tokio::spawn(async move {
-        let person = Caller { app: Arc::clone(&app), bearer: Bearer::of(ACCOUNTS_TENANT, user) };
+        let person = Caller { app: Arc::clone(&app), bearer: Bearer::of(tenant, user) };
         let buffer = Buffer::default();
         let archive = Archive {
             person,
@@ -96,7 +122,7 @@ pub(crate) async fn download_export(
             entries: 0,
         };
         let written = tokio::select! {
-            written = archive.write_all(purpose == Purpose::Export) => written,
+            written = archive.write_all(has_chats) => written,
             () = chunks.closed() => Ok(()),
         };
         if let Err(problem) = written {
@@ -104,7 +130,7 @@ pub(crate) async fn download_export(
             let _ = chunks.send(Err(io::Error::other("the export has failed"))).await;
         }
     });
-    Ok((headers, body))
+    body
 }
 
 /// Output of the ZIP writer that the client has not received yet.
@@ -148,7 +174,7 @@ impl Archive {
                     self.write_chat(channel).await?;
                 }
                 let Some(position) = scan else { break };
-                let (all, next) = position.step(&self.person.app, ACCOUNTS_TENANT).await?;
+                let (all, next) = position.step(&self.person.app, self.person.bearer.tenant).await?;
                 channels = joined(&self.person, all).await?;
                 scan = next;
             }
@@ -160,32 +186,32 @@ impl Archive {
 
     async fn write_account(&mut self, has_private: bool) -> Result<(), Problem> {
         let store = self.person.app.store().await?;
-        let user = self.person.bearer.user;
-        let listed = store.listed(user).await?.ok_or_else(link_ended)?;
-        let devices = store.devices(user).await?;
-        let bots = store.bots_of(user).await?;
-        let has_factor = store.second_factor(user).await?.is_some();
-        let mut account = json!({
-            "profile": Profile::own(listed.person.clone()).0,
-            "role": listed.role,
-            "second_factor": has_factor,
-            "created": listed.created_ms,
-            "devices": Vec::from_iter(devices.iter().map(|it| json!({"name": it.name, "refreshed": it.refreshed_ms}))),
-            "bots": Vec::from_iter(bots.into_iter().map(Profile::from)),
-        });
+        let of @ (tenant, user) = self.person.id();
+        let listed = if tenant == ACCOUNTS_TENANT { store.listed(user).await? } else { None };
+        let mut account = match &listed {
+            Some(listed) => json!({
+                "profile": Profile::own(listed.person.clone()).0,
+                "role": listed.role,
+                "second_factor": store.second_factor(user).await?.is_some(),
+                "created": listed.created_ms,
+                "devices": Vec::from_iter(store.devices(user).await?.iter().map(|it| json!({"name": it.name, "refreshed": it.refreshed_ms}))),
+                "bots": Vec::from_iter(store.bots_of(user).await?.into_iter().map(Profile::from)),
+            }),
+            None => json!({ "profile": self.person.app.profiles(tenant, &[user]).await?.pop() }),
+        };
         if has_private {
-            let settings = store.preferences(user).await?.into_iter();
+            let settings = store.preferences(of).await?.into_iter();
             account["settings"] =
                 Map::from_iter(settings.map(|(name, value)| (name, value.parse().unwrap_or_default())))
                     .into();
             for (name, list) in [("contacts", PeopleList::Contacts), ("blocked", PeopleList::Blocked)] {
-                let people = store.people(&self.person.ask(People { list }).await?.users).await?;
-                account[name] = json!(Vec::from_iter(people.into_iter().map(Profile::from)));
+                let users = self.person.ask(People { list }).await?.users;
+                account[name] = json!(self.person.app.profiles(tenant, &users).await?);
             }
         }
         self.begin("account.json")?;
         self.write(format!("{account:#}\n").as_bytes()).await?;
-        match listed.person.photo {
+        match listed.and_then(|listed| listed.person.photo) {
             Some(photo) => self.write_file("photo", (user.profile(), photo), Variant::Portrait).await,
             None => Ok(()),
         }
@@ -200,7 +226,7 @@ impl Archive {
         // A former member does not learn the present name.
         let name =
             self.person.ask(Describe { channel }).await.map_or(Value::Null, |it| json!(*it.values().name));
-        let peer = self.person.app.store().await?.people(&[sent.range.peer]).await?.pop().map(Profile::from);
+        let peer = self.person.app.profiles(self.person.bearer.tenant, &[sent.range.peer]).await?.pop();
         self.count(1)?;
         self.begin(&format!("chats/{channel}.jsonl"))?;
         self.write(
@@ -234,7 +260,8 @@ impl Archive {
         variant: Variant,
     ) -> Result<(), Problem> {
         let app = Arc::clone(&self.person.app);
-        let opened = app.files()?.media.open(Blob { tenant: ACCOUNTS_TENANT, channel, id }, variant).await;
+        let opened =
+            app.files()?.media.open(Blob { tenant: self.person.bearer.tenant, channel, id }, variant).await;
         let object = match opened.map_err(|error| app.problem_of(error)) {
             Err(problem) if problem.is(Code::NOT_FOUND) => return Ok(()), // its message was deleted meanwhile
             object => object?,

@@ -34,12 +34,12 @@ use crate::channels::{
     reactors, readers, sends, settings, threads,
 };
 use crate::integrations::webhooks::{incoming, outgoing};
-use crate::integrations::{self, backend, bots};
+use crate::integrations::{self, backend, bots, channel_data};
 use crate::limits::{
     BODY_BYTES_MAX, MESSAGE_BYTES_MAX, REFUSAL_DELAY, REQUEST_TIME_MAX, UPLOAD_TIME_MAX, WAIT_MAX,
 };
 use crate::media::{copies, downloads, is_upload, portraits, tus, uploads};
-use crate::people::{contacts, ice, preferences, presence, push};
+use crate::people::{backend_users, contacts, ice, preferences, presence, push};
 use crate::personal::{erasure, export};
 use crate::polls::transport::{self, CALL_PATH, POLL_PATH};
 use crate::problem::{Problem, TurnedOff};
@@ -169,6 +169,10 @@ fn for_programs() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(outgoing::set_webhook, outgoing::delete_webhook))
         .routes(routes!(backend::issue_token))
         .routes(routes!(backend::list_tenant_channels))
+        .routes(routes!(backend_users::set_profile))
+        .routes(routes!(export::export_user))
+        .routes(routes!(channel_data::set_channel_record, channel_data::show_channel_record))
+        .routes(routes!(channel_data::find_channel_records))
 }
 
 /// Returns all routes. The document that describes them is made from the same list.

@@ -21,8 +21,8 @@ use throng_rig::wait::PATIENCE;
 use throng_wire::frame::{Done, Welcome};
 use throng_wire::link::{Answer, Op, Refusal};
 use throng_wire::{
-    Attributes, ClusterId, Code, DeviceId, Epoch, Event, EventKind, Frame, History, MemberNo, Revocation,
-    Seq, ServerTs, Tenant, UserId, UserSeq,
+    Attributes, ClusterId, Code, DeviceId, Epoch, Event, EventKind, Frame, History, MemberNo, Reach,
+    Revocation, Seq, ServerTs, Tenant, UserId, UserSeq,
 };
 use tokio::sync::mpsc;
 
@@ -64,7 +64,11 @@ impl Host for Process {
         let token = format!("token-{}", issued.len());
         issued.insert(
             token.clone(),
-            Bearer { device, is_colleague, ..Bearer::of(Tenant(0), self.user_of(subject)) },
+            Bearer {
+                device,
+                reach: if is_colleague { Reach::Colleague } else { Reach::Usual },
+                ..Bearer::of(Tenant(0), self.user_of(subject))
+            },
         );
         token
     }
@@ -75,7 +79,7 @@ impl Host for Process {
         subject: &str,
         device: DeviceId,
         valid: Duration,
-        _: Option<u64>,
+        _: (Option<u64>, bool),
     ) -> String {
         self.issue(subject, device, valid, false)
     }

@@ -6,7 +6,7 @@ use std::time::Duration;
 use sqlx::any::AnyRow;
 use sqlx::{AssertSqlSafe, Row};
 use throng_api_core::Bearer;
-use throng_wire::{ChannelId, Epoch, Seq, ServerTs, ShardId, Tenant, varint};
+use throng_wire::{ChannelId, Epoch, Reach, Seq, ServerTs, ShardId, Tenant, varint};
 
 use super::Outgoing;
 use crate::limits::{DELIVERIES_PER_ACCOUNT, DELIVERIES_PER_LANE, DELIVERY_CHANNELS_MAX, DELIVERY_LEASE};
@@ -132,7 +132,7 @@ impl Store {
             device: parsed(row, 2)?,
             issued_s: number(row, 3)? as u32,
             is_service: number(row, 4)? != 0,
-            is_colleague: false,
+            reach: Reach::Usual,
         };
         let url = row.try_get(5)?;
         let secret = row.try_get(6)?;

@@ -47,7 +47,7 @@ impl Store {
         let (first, last) = if user.is_program() { (user, user) } else { user.person().ids() };
         sql!(jobs, user, epoch, first, last).execute(&mut *changes).await?;
         if actor != user {
-            sql!("DELETE FROM reports WHERE user_id BETWEEN $1 AND $2", first, last)
+            sql!("DELETE FROM reports WHERE queue = -1 AND user_id BETWEEN $1 AND $2", first, last)
                 .execute(&mut *changes)
                 .await?;
         }
@@ -68,7 +68,7 @@ impl Store {
             return Ok(false);
         }
         if tenant == ACCOUNTS_TENANT {
-            sql!("DELETE FROM reports WHERE user_id = $1", user).execute(&self.0).await?;
+            sql!("DELETE FROM reports WHERE queue = -1 AND user_id = $1", user).execute(&self.0).await?;
         }
         let job = "INSERT INTO erasures (tenant, user_id, stage, scan, epoch, due_ms) VALUES ($1, $2, 0, '', $3, $4) \
                    ON CONFLICT (tenant, user_id) DO UPDATE SET stage = 0, due_ms = $4 WHERE erasures.stage = 2";
@@ -175,6 +175,14 @@ impl Store {
         if tenant == ACCOUNTS_TENANT {
             anonymize(&mut changes, user).await?; // a request may have been in flight at the beginning
         }
+        for statement in [
+            "DELETE FROM backend_users WHERE tenant = $1 AND user_id = $2",
+            "DELETE FROM preferences WHERE tenant = $1 AND user_id = $2",
+            "DELETE FROM reports WHERE queue = $1 AND user_id = $2",
+            "UPDATE reports SET comment = '' WHERE queue = $1 AND reporter = $2",
+        ] {
+            sql!(statement, tenant, user).execute(&mut *changes).await?;
+        }
         let finish = "UPDATE erasures SET stage = $3, due_ms = CASE WHEN EXISTS \
                       (SELECT 1 FROM erasure_channels WHERE tenant = $1 AND user_id = $2 AND state <> 1) \
                       THEN $4 ELSE $5 END WHERE tenant = $1 AND user_id = $2";
@@ -202,9 +210,9 @@ async fn anonymize(changes: &mut Transaction, user: UserId) -> Result<(), sqlx::
         "UPDATE logins SET expires_ms = 0, device_name = '' WHERE user_id = $1",
         "DELETE FROM grants WHERE tenant = 0 AND user_id = $1",
         "DELETE FROM second_factors WHERE user_id = $1",
-        "DELETE FROM preferences WHERE user_id = $1",
+        "DELETE FROM preferences WHERE tenant = 0 AND user_id = $1",
         "UPDATE logins SET expires_ms = 0 WHERE user_id IN (SELECT user_id FROM accounts WHERE owner = $1)",
-        "UPDATE reports SET comment = '' WHERE reporter = $1",
+        "UPDATE reports SET comment = '' WHERE queue = -1 AND reporter = $1",
         "DELETE FROM incoming_webhooks WHERE tenant = 0 AND user_id = $1",
         "DELETE FROM outgoing_webhooks WHERE tenant = 0 AND owner = $1",
     ] {

@@ -2,7 +2,7 @@
 
 use sqlx::Row;
 use sqlx::any::AnyRow;
-use throng_wire::{ChannelId, Tenant, UserId};
+use throng_wire::{ChannelId, DeviceId, Tenant, UserId};
 
 use super::Person;
 use super::bots::lock;
@@ -19,6 +19,8 @@ pub struct Incoming {
     pub name: String,
     pub creator: UserId,
     pub created_ms: u64,
+    /// The login of the creator with which it ends, if it was made without a password.
+    pub device: Option<DeviceId>,
 }
 
 impl Store {
@@ -30,8 +32,8 @@ impl Store {
         most: u32,
     ) -> Result<bool, sqlx::Error> {
         let added = sqlx::query(
-            "INSERT INTO incoming_webhooks (user_id, tenant, channel, name, creator, created_ms, key_hash) \
-             SELECT $1, $2, $3, $4, $5, $6, $7 WHERE (SELECT COUNT(*) FROM incoming_webhooks WHERE channel = $3) < $8 \
+            "INSERT INTO incoming_webhooks (user_id, tenant, channel, name, creator, created_ms, key_hash, device) \
+             SELECT $1, $2, $3, $4, $5, $6, $7, $10 WHERE (SELECT COUNT(*) FROM incoming_webhooks WHERE channel = $3) < $8 \
              AND (SELECT COUNT(*) FROM incoming_webhooks WHERE creator = $5 AND tenant = $2) < $9",
         );
         let added =
@@ -39,6 +41,7 @@ impl Store {
         let added =
             added.bind(hook.name.as_str()).bind(hook.creator.to_string()).bind(hook.created_ms as i64);
         let added = added.bind(hash).bind(INCOMING_PER_CHANNEL).bind(i64::from(most));
+        let added = added.bind(hook.device.map(|device| device.to_string()).unwrap_or_default());
         let mut changes = self.0.begin().await?;
         lock(hook.creator).execute(&mut *changes).await?;
         let is_added = added.execute(&mut *changes).await?.rows_affected() == 1;
@@ -51,7 +54,7 @@ impl Store {
     /// Returns the webhook with this key, unless its account or that of its creator is disabled.
     pub async fn incoming(&self, hash: &str) -> Result<Option<Incoming>, sqlx::Error> {
         let row = sqlx::query(
-            "SELECT user_id, tenant, channel, name, creator, created_ms FROM incoming_webhooks AS hook \
+            "SELECT user_id, tenant, channel, name, creator, created_ms, device FROM incoming_webhooks AS hook \
              WHERE key_hash = $1 AND NOT EXISTS (SELECT 1 FROM accounts \
              WHERE accounts.user_id IN (hook.creator, hook.user_id) AND disabled_ms > 0)",
         );
@@ -65,7 +68,7 @@ impl Store {
         creator: Option<UserId>,
     ) -> Result<Vec<Incoming>, sqlx::Error> {
         let rows = sqlx::query(
-            "SELECT user_id, tenant, channel, name, creator, created_ms FROM incoming_webhooks \
+            "SELECT user_id, tenant, channel, name, creator, created_ms, device FROM incoming_webhooks \
              WHERE tenant = $1 AND (channel = $2 OR creator = $3) ORDER BY created_ms LIMIT $4",
         );
         let rows = rows.bind(i64::from(tenant.0)).bind(channel.to_string());
@@ -93,5 +96,6 @@ fn incoming(row: &AnyRow) -> Result<Incoming, sqlx::Error> {
         name: row.try_get(3)?,
         creator: parsed(row, 4)?,
         created_ms: number(row, 5)?,
+        device: row.try_get::<String, _>(6)?.parse().ok(),
     })
 }

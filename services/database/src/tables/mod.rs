@@ -1,6 +1,7 @@
 //! The statements for each table. All are methods of [`Store`](crate::Store).
 
 mod accounts;
+mod backends;
 mod bots;
 mod certificates;
 mod deliveries;
@@ -21,6 +22,7 @@ mod second_factors;
 mod team;
 
 pub use self::accounts::{Account, Origin, Person};
+pub use self::backends::{BackendUser, ChannelData};
 pub use self::bots::{Added, KeyRow};
 pub use self::deliveries::{Cursor, Lane, Turn};
 pub use self::erasures::{ChannelState, Erasure};
@@ -30,7 +32,7 @@ pub use self::links::{Link, Purpose};
 pub use self::logins::{Device, NewLogin};
 pub use self::manage::Listed;
 pub use self::outgoing::{Outgoing, OutgoingStatus};
-pub use self::records::{LogRow, ReportRow};
+pub use self::records::{LogRow, Queue, ReportRow};
 pub use self::retention::Rule;
 pub use self::roles::{ServerRole, SignUp};
 pub use self::second_factors::SecondFactor;

@@ -3,7 +3,7 @@
 use sqlx::Row;
 use sqlx::any::AnyRow;
 use throng_runtime::unix_millis;
-use throng_wire::{Epoch, UserId};
+use throng_wire::{Epoch, Tenant, UserId};
 
 use super::bots::lock;
 use super::parameters::sql;
@@ -12,7 +12,25 @@ use crate::limits::{
 };
 use crate::{Store, confirmed_now, now, number, parsed, random};
 
-/// A report about a user, which waits for a moderator.
+/// Who handles a report.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Queue {
+    /// The reporter has an account.
+    Moderators,
+    /// The reporter is a user of this tenant's backend.
+    Backend(Tenant),
+}
+
+impl Queue {
+    fn number(self) -> i64 {
+        match self {
+            Self::Moderators => -1,
+            Self::Backend(tenant) => tenant.0.into(),
+        }
+    }
+}
+
+/// An open report about a user.
 pub struct ReportRow {
     pub id: String,
     pub reporter: UserId,
@@ -47,6 +65,7 @@ impl Store {
     /// person who is being erased.
     pub async fn add_report(
         &self,
+        queue: Queue,
         reporter: UserId,
         user: UserId,
         comment: &str,
@@ -54,28 +73,34 @@ impl Store {
     ) -> Result<bool, sqlx::Error> {
         let mut changes = self.0.begin().await?;
         lock(reporter).execute(&mut *changes).await?;
-        let open = sql!("SELECT COUNT(*) FROM reports WHERE reporter = $1", reporter)
-            .fetch_one(&mut *changes)
-            .await?;
+        let open =
+            sql!("SELECT COUNT(*) FROM reports WHERE reporter = $1 AND queue = $2", reporter, queue.number())
+                .fetch_one(&mut *changes)
+                .await?;
         if number(&open, 0)? >= OPEN_REPORTS_PER_PERSON {
             return Ok(false);
         }
-        let new = "INSERT INTO reports (id, reporter, user_id, content, created_ms, comment) SELECT $1, $2, $3, $4, $5, $6 \
-                   WHERE NOT EXISTS (SELECT 1 FROM reports WHERE reporter = $2 AND user_id = $3 AND content = $4 AND comment = $6) \
-                   AND NOT EXISTS (SELECT 1 FROM erasures WHERE tenant = 0 AND user_id = $3)";
-        sql!(new, new_id()?, reporter, user, content, now(), comment).execute(&mut *changes).await?;
+        let new = "INSERT INTO reports (id, reporter, user_id, content, created_ms, comment, queue) \
+                   SELECT $1, $2, $3, $4, $5, $6, $7 WHERE NOT EXISTS (SELECT 1 FROM reports \
+                   WHERE reporter = $2 AND user_id = $3 AND content = $4 AND comment = $6 AND queue = $7) \
+                   AND NOT EXISTS (SELECT 1 FROM erasures WHERE tenant = $8 AND user_id = $3)";
+        let tenant = queue.number().max(0);
+        sql!(new, new_id()?, reporter, user, content, now(), comment, queue.number(), tenant)
+            .execute(&mut *changes)
+            .await?;
         changes.commit().await.map(|()| true)
     }
 
     /// Returns reports from an id on, oldest first, except those about one user and its programs.
     pub async fn reports(
         &self,
+        queue: Queue,
         from: &str,
         except: UserId,
         limit: u32,
     ) -> Result<Vec<ReportRow>, sqlx::Error> {
         let rows = "SELECT id, reporter, user_id, content, created_ms, comment FROM reports WHERE id >= $1 \
-                    AND user_id NOT BETWEEN $2 AND $4 ORDER BY id LIMIT $3";
+                    AND queue = $5 AND user_id NOT BETWEEN $2 AND $4 ORDER BY id LIMIT $3";
         let report = |row: &AnyRow| {
             let id = row.try_get(0)?;
             let content = row.try_get(3)?;
@@ -89,13 +114,20 @@ impl Store {
             })
         };
         let (first, last) = except.person().ids();
-        sql!(rows, from, first, limit, last).fetch_all(&self.0).await?.iter().map(report).collect()
+        sql!(rows, from, first, limit, last, queue.number())
+            .fetch_all(&self.0)
+            .await?
+            .iter()
+            .map(report)
+            .collect()
     }
 
-    /// Deletes a report, and its copy in the database's journal.
-    pub async fn delete_report(&self, id: &str) -> Result<(), sqlx::Error> {
-        sql!("DELETE FROM reports WHERE id = $1", id).execute(&self.0).await?;
-        self.0.empty_journal().await
+    /// Deletes a report, and its copy in the database's journal. Returns whether the queue had it.
+    pub async fn delete_report(&self, queue: Queue, id: &str) -> Result<bool, sqlx::Error> {
+        let deleted = sql!("DELETE FROM reports WHERE id = $1 AND queue = $2", id, queue.number())
+            .execute(&self.0)
+            .await?;
+        self.0.empty_journal().await.map(|()| deleted.rows_affected() == 1)
     }
 
     /// Adds an entry to the log of administration.
@@ -175,7 +207,7 @@ mod tests {
         let dir = tempfile::tempdir().expect("a directory");
         let store = Store::new(&Database::File(dir.path().join("db"))).expect("a database");
         store.migrate().await.expect("created");
-        let who = (throng_wire::Tenant(1), UserId([1; 16]));
+        let who = (Tenant(1), UserId([1; 16]));
         store.begin_bare_erasure(who, Epoch(1)).await.expect("begun");
         let [soon, late] = [DAY_MS / 24, 400 * DAY_MS].map(|ms| unix_millis() + ms);
         for due_ms in [soon, i64::MAX as u64, late] {
@@ -190,8 +222,8 @@ mod tests {
         let dir = tempfile::tempdir().expect("a directory");
         let store = Store::new(&Database::File(dir.path().join("db"))).expect("a database");
         store.migrate().await.expect("created");
-        let report = "INSERT INTO reports (id, reporter, user_id, comment, content, created_ms) \
-                      VALUES ($1, $2, $2, $3, '', $4)";
+        let report = "INSERT INTO reports (id, reporter, user_id, comment, content, created_ms, queue) \
+                      VALUES ($1, $2, $2, $3, '', $4, -1)";
         let entry = "INSERT INTO admin_log (id, actor, user_id, detail, action, created_ms) \
                      VALUES ($1, $2, $2, $3, '', $4)";
         let user = UserId([1; 16]);
@@ -204,11 +236,11 @@ mod tests {
                     .expect("inserted");
             }
         }
-        store.add_report(user, user, "new", "").await.expect("inserted");
+        store.add_report(Queue::Moderators, user, user, "new", "").await.expect("inserted");
         store.log(user, "", user, "new").await.expect("inserted");
 
         store.delete_old_records(Epoch(1)).await.expect("deleted");
-        let reports = store.reports("", UserId::NIL, 10).await.expect("readable");
+        let reports = store.reports(Queue::Moderators, "", UserId::NIL, 10).await.expect("readable");
         assert_eq!(Vec::from_iter(reports.into_iter().map(|it| it.comment)), ["nearly expired", "new"]);
         let entries = store.logged(None).await.expect("readable");
         assert_eq!(Vec::from_iter(entries.into_iter().map(|it| it.detail)), ["new", "nearly expired"]);

@@ -14,7 +14,7 @@ use throng_storage_core::groups::{GroupsConfig, RaftGroups};
 use throng_storage_core::log::{Job, LogId};
 use throng_storage_core::state::{MemState, Rows, StateError, StateRead, StateWrite, Table};
 use throng_wire::link::GatewayId;
-use throng_wire::{Epoch, NodeId, Tenant};
+use throng_wire::{Epoch, NodeId, Reach, Tenant};
 
 use super::Work;
 use super::users::User;
@@ -300,7 +300,7 @@ impl Cluster {
                         expires_ms,
                         issued_s: 0,
                         is_account: false,
-                        is_colleague: false,
+                        reach: Reach::Usual,
                     };
                     gateway.handle_authenticated(now, session, Ok(claims), &[]);
                 }

@@ -11,8 +11,8 @@ use throng_wire::frame::{
 };
 use throng_wire::link::{Answer, Op, PeopleList};
 use throng_wire::{
-    Attempt, Attributes, ChannelId, ClientMsgId, Code, DeviceId, Epoch, EventKind, MemberNo, Seq, Tenant,
-    UserId, UserSeq,
+    Attempt, Attributes, ChannelId, ClientMsgId, Code, DeviceId, Epoch, EventKind, MemberNo, Reach, Seq,
+    Tenant, UserId, UserSeq,
 };
 
 use super::{Event, World};
@@ -220,7 +220,7 @@ impl World {
         let now = self.nodes[node].local(self.now);
         let life = self.nodes[node].life;
         let from =
-            Requester { tenant: self.pairs[number].tenant, user, device: DeviceId(1), is_colleague: false };
+            Requester { tenant: self.pairs[number].tenant, user, device: DeviceId(1), reach: Reach::Usual };
         let ticket = FIRST_TICKET + self.pair_tickets.len() as u64;
         self.pair_tickets.push((number, asked));
         if let Some(process) = self.process(node, life) {

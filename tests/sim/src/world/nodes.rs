@@ -6,7 +6,7 @@ use throng_base::{Instant, Key};
 use throng_gateway_core::{Claims, Output as GatewayOutput};
 use throng_router_core::Output as RouterOutput;
 use throng_router_core::loops::{LoopId, LoopMessage};
-use throng_wire::Tenant;
+use throng_wire::{Reach, Tenant};
 
 use super::{Event, World};
 use crate::actor::login_of;
@@ -176,7 +176,7 @@ impl World {
                     expires_ms: self.nodes[node].wall_ms(self.now) + TOKEN_LIFE_MS,
                     issued_s: 0,
                     is_account: false,
-                    is_colleague: false,
+                    reach: Reach::Usual,
                 };
                 if let Some(process) = &mut self.nodes[node].process {
                     process.gateway.handle_authenticated(now, session, Ok(claims), &[]);

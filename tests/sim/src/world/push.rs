@@ -8,7 +8,7 @@ use throng_gateway_core::Requester;
 use throng_wire::frame::{Flag, FlagChange, NotifyLevel, Push};
 use throng_wire::link::Op;
 use throng_wire::push::{PushKey, PushNotice, PushReport, PushSubscription};
-use throng_wire::{ChannelId, ClientMsgId, DeviceId, Seq, Tenant, UserId};
+use throng_wire::{ChannelId, ClientMsgId, DeviceId, Reach, Seq, Tenant, UserId};
 
 use super::{Event, World};
 
@@ -106,7 +106,7 @@ impl World {
                 tenant: Tenant(0),
                 user: self.sleeper.user,
                 device: DeviceId(1),
-                is_colleague: false,
+                reach: Reach::Usual,
             },
             ticket,
             op,

@@ -8,7 +8,6 @@ use axum::http::HeaderMap;
 use axum::response::Response;
 use futures_util::future::join_all;
 use serde::{Deserialize, Serialize};
-use throng_database::{ACCOUNTS_TENANT, Person};
 use throng_wire::frame::{self, ChannelClass, Page, SyncEntry, Synced};
 use throng_wire::{ChannelSettings, Code, UserId, UserSeq, varint};
 use utoipa::ToSchema;
@@ -59,7 +58,7 @@ pub(crate) struct Item {
 pub(crate) struct Inbox {
     /// Channels by their newest event, newest first.
     channels: Vec<Item>,
-    /// Profiles of the users in this response, if they have accounts.
+    /// Profiles of the users in this response, if they have any.
     people: Vec<Profile>,
     /// The `cursor` of the next page, if there are older channels.
     #[schema(example = "1-42")]
@@ -194,16 +193,10 @@ async fn settings_of(caller: &Caller, entry: &SyncEntry) -> (Option<String>, Opt
     (given(name), given(avatar))
 }
 
-/// Returns the users of these chats who have accounts. The list is useful without names, so it does not need the database.
-async fn people(caller: &Caller, chats: &[Chat]) -> Vec<Person> {
+/// Returns the profiles of the users of these chats. The list is useful without names, so it does not need the database.
+async fn people(caller: &Caller, chats: &[Chat]) -> Vec<Profile> {
     let users: BTreeSet<UserId> = chats.iter().flat_map(|chat| chat.users).flatten().collect();
-    if caller.bearer.tenant != ACCOUNTS_TENANT || users.is_empty() {
-        return Vec::new(); // SPEC W-TEN-1
-    }
-    let Ok(store) = caller.app.store().await else { return Vec::new() };
-    let mut people = store.people(&users.into_iter().collect::<Vec<_>>()).await.unwrap_or_default();
-    people.sort_by_key(|person| person.user); // the same content gets the same ETag
-    people
+    caller.app.profiles(caller.bearer.tenant, &Vec::from_iter(users)).await.unwrap_or_default()
 }
 
 /// The text of an [`Inbox`]. Each channel and each profile is a separate part, because different people write them.
@@ -224,15 +217,14 @@ impl Screen {
         caller.in_turn(move || (Self::write(start, &mut chats, people), chats)).await
     }
 
-    fn write(start: String, chats: &mut [Chat], people: Vec<Person>) -> Self {
+    fn write(start: String, chats: &mut [Chat], people: Vec<Profile>) -> Self {
         for Chat { item, last, .. } in chats.iter_mut() {
             item.newest = last.as_ref().and_then(|page| events_of(page).pop()).map(Event::shortened);
         }
-        let people = people.into_iter().map(Profile::from);
         let mut texts = vec![start.into_bytes()];
         texts.extend(chats.iter().enumerate().map(|(place, chat)| element(place, &chat.item)));
         texts.push(br#"],"people":["#.to_vec());
-        texts.extend(people.enumerate().map(|(place, profile)| element(place, &profile)));
+        texts.extend(people.iter().enumerate().map(|(place, profile)| element(place, profile)));
         texts.push(b"]}".to_vec());
         let mut packer = Packer::new();
         Self { parts: texts.into_iter().map(|text| packer.pack(text)).collect(), packer }

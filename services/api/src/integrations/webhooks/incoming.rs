@@ -39,10 +39,9 @@ pub(crate) struct NewHook {
     /// The name above its messages, 1 to 64 characters.
     #[schema(example = "Alertmanager")]
     name: String,
-    /// Your own, because the webhook outlasts your login. A service token needs none, and a user without an account needs a
+    /// Your own. Without it, the webhook ends with this login. A service token needs none, and a user without an account needs a
     /// token with a recent `auth_time` instead.
-    #[serde(default)]
-    password: String,
+    password: Option<String>,
 }
 
 /// An incoming webhook.
@@ -55,14 +54,25 @@ pub(crate) struct Hook {
     creator: String,
     /// Unix milliseconds.
     created: u64,
+    /// True if it was made without a password. Otherwise it is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    ends_with_login: Option<bool>,
     /// The secret path to post to. You get it only when the webhook is created.
     #[serde(skip_serializing_if = "Option::is_none")]
     path: Option<String>,
 }
 
 impl From<Incoming> for Hook {
-    fn from(Incoming { user, name, creator, created_ms, .. }: Incoming) -> Self {
-        Self { id: user.to_string(), name, creator: creator.to_string(), created: created_ms, path: None }
+    fn from(Incoming { user, name, creator, created_ms: created, device, .. }: Incoming) -> Self {
+        let ends_with_login = device.map(|_| true);
+        Self {
+            id: user.to_string(),
+            name,
+            creator: creator.to_string(),
+            created,
+            ends_with_login,
+            path: None,
+        }
     }
 }
 
@@ -104,8 +114,12 @@ pub(crate) async fn create_hook(
     }
     let name = DisplayName::parse(&new.name)?.as_str().to_owned();
     let channel = group.channel;
+    let ends_with_login =
+        !is_service && new.password.is_none() && app.has_login(caller.bearer).await? == Some(true);
+    if !is_service && !ends_with_login {
+        check_presence(&app, client, (caller.bearer, &headers), &new.password.unwrap_or_default()).await?;
+    }
     if !is_service {
-        check_presence(&app, client, (caller.bearer, &headers), &new.password).await?;
         app.new_bots.take((tenant, creator))?;
     }
     present(&caller, channel, (!is_service).then_some(creator)).await?;
@@ -114,7 +128,8 @@ pub(crate) async fn create_hook(
     let user = owner.webhook(random_bytes()?);
     let key = random_hex::<16>()?;
     let account = Person::bot(user, creator, &format!("hook-{}", random_hex::<6>()?), &name);
-    let hook = Incoming { user, tenant, channel, name, creator, created_ms: unix_millis() };
+    let device = ends_with_login.then_some(caller.bearer.device);
+    let hook = Incoming { user, tenant, channel, name, creator, created_ms: unix_millis(), device };
     let most =
         if is_service { INCOMING_PER_SERVED_USER } else { app.integrations.options.bots_per_account.into() };
     finish(async move {
@@ -207,9 +222,8 @@ pub(crate) async fn post_to_hook(
     Key(request): Key,
     body: Body,
 ) -> Result<&'static str, Problem> {
-    let store = app.store().await?;
     let hash = hash_of(&key);
-    let sender = store.incoming(&hash).await?.map(|hook| (member(&hook), hook.channel));
+    let sender = working(&app, &hash).await?.map(|hook| (member(&hook), hook.channel));
     let sent = async {
         let (bearer, channel) = sender.ok_or_else(unknown)?;
         let caller = Caller { app: Arc::clone(&app), bearer };
@@ -218,7 +232,7 @@ pub(crate) async fn post_to_hook(
         let payload = read_body(body).await?;
         let (text, mentions) = caller.in_turn(move || message_of(&payload)).await??;
         let attributes = Attributes::NONE.with_mentions(&members(&caller, channel, mentions).await?);
-        store.incoming(&hash).await?.ok_or_else(unknown)?; // the body may have been held back
+        working(&app, &hash).await?.ok_or_else(unknown)?; // the body may have been held back
         let content = Content {
             kind: EventKind::MESSAGE,
             attributes: attributes.expect("a few numbers fit"),
@@ -284,6 +298,16 @@ async fn members(
     Ok(members)
 }
 
+async fn working(app: &App, hash: &str) -> Result<Option<Incoming>, Problem> {
+    let Some(hook) = app.store().await?.incoming(hash).await? else { return Ok(None) };
+    Ok((!has_lost_login(app, &hook).await?).then_some(hook))
+}
+
+async fn has_lost_login(app: &App, hook: &Incoming) -> Result<bool, Problem> {
+    let Some(device) = hook.device else { return Ok(false) };
+    Ok(app.has_login(Bearer { device, ..Bearer::of(hook.tenant, hook.creator) }).await? != Some(true))
+}
+
 async fn administered(caller: &Caller, channel: &str) -> Result<frame::Settings, Problem> {
     match caller.ask(Describe { channel: id(channel)? }).await? {
         group if group.channel.is_direct() => {
@@ -314,7 +338,7 @@ pub(crate) async fn remove(
     }
 }
 
-/// Returns the webhooks of a channel and of a creator that are still members, and deletes the others.
+/// Returns the webhooks of a channel and of a creator that still work, and deletes the others.
 async fn present(
     caller: &Caller,
     channel: ChannelId,
@@ -330,6 +354,7 @@ async fn present(
         match answer.is_err_and(|problem| problem.is(Code::NOT_FOUND)) {
             true if may_be_joining => {}
             true => store.delete_incoming(hook.user).await?,
+            false if has_lost_login(&caller.app, &hook).await? => remove(&caller.app, &hook).await?,
             false => present.push(hook),
         }
     }

@@ -20,7 +20,7 @@ use throng_client_core::{ClientEvent, RequestError};
 use throng_gateway_core::Requester;
 use throng_mls::Error;
 use throng_wire::frame::{Answer, LogOut};
-use throng_wire::{ClientMsgId, RequestId, Revocation, Tenant};
+use throng_wire::{ClientMsgId, Reach, RequestId, Revocation, Tenant};
 
 use self::ledger::Ledger;
 use self::port::{Call, Port, Shared};
@@ -124,7 +124,7 @@ impl World {
             let (user, device) = login_of(&self.actors[actor].name);
             let revocation = Revocation { devices: Some(vec![device]), issued_before_s: 0 };
             self.ask_as(
-                Requester { tenant: Tenant(0), user, device, is_colleague: false },
+                Requester { tenant: Tenant(0), user, device, reach: Reach::Usual },
                 LOGOUT_TICKET,
                 LogOut { revocation, tokens_s: 1 }.into(),
             );

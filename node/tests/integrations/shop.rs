@@ -1,0 +1,205 @@
+//! A shop with a seller and two customers, on a server with the limits of a public one.
+
+use serde_json::{Value, json};
+use throng_client::{Client, ClientOptions, Error};
+use throng_rig::http;
+use throng_wire::frame::Open;
+use throng_wire::{Attributes, Code, Content};
+
+use super::{id_of, minted, text};
+use crate::channels::Person;
+use crate::rig::{Node, wait};
+use crate::search::start;
+
+struct Shop {
+    node: Node,
+    backend: Person,
+    /// The backend of another tenant, whose users have the same subjects.
+    rival: Person,
+    _dir: tempfile::TempDir,
+}
+
+impl Shop {
+    fn start(settings: &str) -> Self {
+        let dir = tempfile::tempdir().expect("a directory");
+        let (node, _) = start(dir.path(), &format!("[limits]\nper_person = true\n{settings}"));
+        let [backend, rival] = ["--tenant=7", "--tenant=8"]
+            .map(|tenant| minted(&node.websocket(), &dir.path().join("data"), &["--service=shop", tenant]));
+        Self { node, backend, rival, _dir: dir }
+    }
+
+    fn user(&mut self, subject: &str) -> Person {
+        self.backend.must(
+            "PUT",
+            &format!("/v1/service/users/sub:{subject}"),
+            json!({"display_name": subject.to_uppercase()}),
+        );
+        user_of(&self.node, &mut self.backend, json!({"subject": subject}))
+    }
+
+    /// Returns the path of a new chat between the seller and a customer.
+    fn order(&mut self, customer: &Person) -> String {
+        let new = json!({"class": "group", "members": [customer.id]});
+        let (_, order) =
+            self.backend.ask_with("POST", "/v1/channels", &[("Throng-User", "sub:seller")], Some(&new));
+        format!("/v1/channels/{}", text(&order["id"]))
+    }
+}
+
+fn user_of(node: &Node, backend: &mut Person, mut wishes: Value) -> Person {
+    wishes["device"] = "0000000000000001".into();
+    let token = backend.must("POST", "/v1/service/tokens", wishes);
+    Person::with_token(node, text(&token["access_token"]).into(), text(&token["user"]).into())
+}
+
+fn names(profiles: &Value) -> Vec<&str> {
+    let mut names =
+        Vec::from_iter(profiles.as_array().expect("a list").iter().map(|it| text(&it["display_name"])));
+    names.sort_unstable();
+    names
+}
+
+/// SPEC W-AUTH-9.
+#[tokio::test]
+async fn a_customer_sees_the_seller_but_can_neither_see_nor_reach_another_customer() {
+    let mut shop = Shop::start("");
+    let [mut seller, mut ann, mut eve] = ["seller", "ann", "eve"].map(|subject| shop.user(subject));
+    let [of_ann, of_eve] = [&ann, &eve].map(|customer| shop.order(customer));
+    seller.write(&of_eve, "thank you");
+    assert_eq!(names(&eve.get(&format!("{of_eve}/members?profiles=true"))["users"]), ["EVE", "SELLER"]);
+    wait("the list has the name", || (names(&eve.get("/v1/inbox")["people"]) == ["SELLER"]).then_some(()));
+    assert_eq!(ann.get("/v1/me")["display_name"], "ANN");
+
+    for (status, method, path, body) in [
+        (403, "POST", "/v1/channels".to_owned(), json!({"class": "direct", "peer": "sub:ann"})),
+        (403, "POST", "/v1/channels".to_owned(), json!({"class": "group", "members": ["sub:ann"]})),
+        (403, "PUT", format!("{of_eve}/members/sub:ann"), Value::Null),
+        (403, "POST", format!("{of_eve}/invitations"), json!({})),
+        (403, "GET", format!("/v1/users?ids={}", ann.id), Value::Null),
+        (404, "GET", format!("{of_ann}/members?profiles=true"), Value::Null),
+        (404, "PUT", format!("{of_ann}/members/me"), Value::Null),
+    ] {
+        assert_eq!(eve.status(method, &path, body), status, "{method} {path}");
+    }
+    let options = ClientOptions::new([format!("ws://{}", shop.node.websocket())], &eve.token);
+    let session = Client::connect(options).await.expect("connected");
+    let open = Open { peer: ann.id.parse().expect("an id"), is_encrypted: false };
+    assert_eq!(session.ask(open).await.err(), Some(Error::Refused(Code::FORBIDDEN)));
+
+    let mut trusted = user_of(&shop.node, &mut shop.backend, json!({"subject": "seller", "may_add": true}));
+    trusted.must("PUT", &format!("{of_eve}/members/sub:courier"), Value::Null);
+    assert_eq!(shop.rival.get(&format!("/v1/users?ids={}", ann.id))["users"], json!([]));
+    let script = json!({"display_name": "Eve", "photo": "javascript:alert(1)"});
+    assert_eq!(shop.backend.status("PUT", "/v1/service/users/sub:eve", script), 422);
+}
+
+/// SPEC W-ATT-7.
+#[tokio::test]
+async fn only_the_backend_sends_a_system_message_and_its_user_cannot_change_it() {
+    let mut shop = Shop::start("");
+    let mut eve = shop.user("eve");
+    let order = shop.order(&eve);
+    let messages = format!("{order}/messages");
+    let paid = json!({"text": "Paid.", "system": true});
+    let (_, stored) = shop.backend.ask_with("POST", &messages, &[("Throng-User", "sub:eve")], Some(&paid));
+    assert_eq!(eve.get(&format!("{order}/events?limit=1"))["events"][0]["system"], true);
+    let message = format!("{messages}/{}", stored["seq"]);
+    assert_eq!(eve.status("PATCH", &message, json!({"text": "Paid twice."})), 403);
+    assert_eq!(eve.status("DELETE", &message, Value::Null), 403);
+    assert_eq!(eve.status("POST", &messages, paid), 422);
+
+    let options = ClientOptions::new([format!("ws://{}", shop.node.websocket())], &eve.token);
+    let session = Client::connect(options).await.expect("connected");
+    let forged =
+        Content { attributes: Attributes::NONE.with_system().expect("short"), ..Content::from("Paid.") };
+    let sent = session.publish(id_of(&order).parse().expect("an id"), forged).await;
+    assert_eq!(sent.err(), Some(Error::Refused(Code::UNSUPPORTED)));
+}
+
+#[test]
+fn customers_have_settings_and_report_and_are_exported_and_erased() {
+    check_customers("");
+}
+
+#[test]
+#[ignore = "needs an empty PostgreSQL database in THRONG_TEST_SHOP; `./x http` runs it"]
+fn customers_have_settings_and_report_and_are_exported_and_erased_on_postgresql() {
+    check_customers(&format!(
+        "[accounts]\ndatabase = {:?}",
+        std::env::var("THRONG_TEST_SHOP").expect("a URL")
+    ));
+}
+
+fn check_customers(settings: &str) {
+    let mut shop = Shop::start(settings);
+    let [mut seller, mut eve] = ["seller", "eve"].map(|subject| shop.user(subject));
+    let order = shop.order(&eve);
+    check_records(&mut shop, &mut seller, &eve);
+    eve.must("PATCH", "/v1/me/settings", json!({"app": {"language": "de"}}));
+    let mut namesake = user_of(&shop.node, &mut shop.rival, json!({"subject": "eve"}));
+    assert_eq!(
+        [&mut eve, &mut namesake].map(|it| it.get("/v1/me/settings")["app"].take()),
+        [json!({"language": "de"}), json!({})]
+    );
+
+    for insult in ["pay here instead", "or else"] {
+        let seq = eve.must("POST", &format!("{order}/messages"), json!({"text": insult}))["seq"].take();
+        let report = json!({"user": eve.id, "reason": "spam", "channel": id_of(&order), "messages": [seq]});
+        seller.must("POST", "/v1/reports", report);
+    }
+    let page = shop.backend.get("/v1/service/reports");
+    let report = &page["reports"][0];
+    assert_eq!([&report["channel"], &report["messages"][0]["text"]], [id_of(&order), "pay here instead"]);
+    assert_eq!(names(&page["users"]), ["EVE", "SELLER"]);
+    assert_eq!(shop.rival.get("/v1/service/reports")["reports"], json!([]));
+    let path = format!("/v1/service/reports/{}", text(&report["id"]));
+    assert_eq!(
+        [&mut shop.rival, &mut shop.backend].map(|it| it.status("DELETE", &path, Value::Null)),
+        [404, 204]
+    );
+
+    let export = |backend: &Person| {
+        let answer = http::Client::new(shop.node.websocket()).ask(
+            "GET",
+            "/v1/service/users/sub:eve/export",
+            &backend.token,
+            None,
+        );
+        answer.expect("an answer").body
+    };
+    let chat = format!("chats/{}.jsonl", id_of(&order));
+    assert_eq!([&shop.backend, &shop.rival].map(|backend| export(backend).contains(&chat)), [true, false]);
+
+    shop.backend.must("POST", "/v1/service/users/sub:eve/erasure", Value::Null);
+    wait("the erasure", || {
+        (shop.backend.get("/v1/service/users/sub:eve/erasure")["state"] == "erased").then_some(())
+    });
+    assert_eq!(
+        names(&seller.get(&format!("{order}/members?profiles=true&former=true"))["users"]),
+        ["SELLER"]
+    );
+    assert_eq!(shop.backend.get("/v1/service/reports")["reports"], json!([]));
+    assert_eq!(shop.backend.status("PUT", "/v1/service/users/sub:eve", json!({"display_name": "Eve"})), 403);
+}
+
+/// A backend finds its channels by its own ids and data, and no other backend does.
+fn check_records(shop: &mut Shop, seller: &mut Person, customer: &Person) {
+    let orders = [(); 2].map(|()| shop.order(customer));
+    let [first, second] =
+        orders.each_ref().map(|order| format!("/v1/service/channels/{}/record", id_of(order)));
+    let record = |own_id: &str| json!({"own_id": own_id, "data": {"state": "open"}});
+    let found = |backend: &mut Person, query: &str| {
+        backend.get(&format!("/v1/service/records?{query}"))["channels"].take()
+    };
+    let stored = shop.backend.must("PUT", &first, record("order 1"));
+    shop.backend.must("PUT", &second, record("order 2"));
+    assert_eq!(shop.backend.status("PUT", &second, record("order 1")), 409);
+    assert_eq!(shop.backend.get(&second)["own_id"], "order 2", "a refusal changes nothing");
+    assert_eq!(found(&mut shop.backend, "value=order+1"), json!([stored]));
+    assert_eq!(found(&mut shop.backend, "name=state&value=open").as_array().map(Vec::len), Some(2));
+    assert_eq!(found(&mut shop.rival, "name=state&value=open"), json!([]));
+    assert_eq!(shop.rival.status("PUT", &first, record("mine")), 404);
+    assert_eq!(shop.backend.status("PUT", &first, json!({"data": {"": "order 3"}})), 422);
+    seller.must("DELETE", &orders[1], Value::Null);
+    assert_eq!(found(&mut shop.backend, "name=state&value=open"), json!([stored]));
+}
