@@ -12,3 +12,8 @@ export async function spelledOut(text: string): Promise<string> {
   const table = hasCodes(text) && (await import("./emojis.ts").catch(() => {}));
   return table ? withEmoji(text, table.emojiOf) : text;
 }
+
+/** The same for a message that may be deleted. */
+export function summary(message: Pick<ChannelEvent, "deleted" | "text" | "attributes">): string {
+  return message.deleted ? "Message deleted" : gist(message);
+}

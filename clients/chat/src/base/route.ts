@@ -34,6 +34,9 @@ export const hrefOf = {
 };
 
 export const route = new Value<Route>(parse());
+
+/** Whether a photo, a video or a call covers the whole window. */
+export const isViewing = new Value(false);
 const update = () => {
   const next = parse();
   if (JSON.stringify(next) !== JSON.stringify(route.snapshot)) route.set(next);

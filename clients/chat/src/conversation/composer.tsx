@@ -3,11 +3,12 @@
 import { type Attachment, type ChannelEvent, type ChannelId, filesOf, type SendOutcome } from "@throng/client";
 import type { ComponentChildren, Ref } from "preact";
 import { useImperativeHandle, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { type Mentionable, mentioned, unreached } from "../model/mentions.ts";
+import { type Mentionable, mentioned } from "../model/mentions.ts";
 import { complain, complaint } from "../ui/complaint.tsx";
 import { EmojiButton } from "../ui/emoji.tsx";
 import { useMedia, useSession, useView } from "../ui/hooks.ts";
 import { Topic } from "./topic.tsx";
+import { whyUnreached } from "./unreached.ts";
 import { useCompletion } from "./use-completion.tsx";
 import { useFiles } from "./use-files.tsx";
 
@@ -43,7 +44,8 @@ interface ComposerProps {
 
 export function Composer(props: ComposerProps) {
   const { channel, title, people, silence, onSend, onEdit, onEditLast, onTyping, handle, children } = props;
-  const { connection, drafts, edits, quotes, me, people: known } = useSession();
+  const session = useSession();
+  const { connection, drafts, edits, quotes } = session;
   const isOffline = useView(connection).type === "offline";
   const isTouch = useMedia("(pointer: coarse)");
   const field = useRef<HTMLTextAreaElement>(null);
@@ -128,12 +130,13 @@ export function Composer(props: ComposerProps) {
   };
   const submit = (event: Event) => {
     event.preventDefault();
-    const text = field.current?.value.trim() ?? "";
+    // The first of several lines keeps its indentation, as the others do.
+    const typed = field.current?.value.trimEnd() ?? "";
+    const text = typed.trim().includes("\n") ? typed.replace(/^\s*\n/, "") : typed.trim();
     field.current?.focus();
     const giveBack = () => drafts.put(channel, `${text}\n${drafts.of(channel)}`.trim());
-    // A direct chat is the usual place to talk about others.
-    const absent = people.length > 1 && unreached(text, people).find((name) => (known.named(name)?.id ?? me) !== me);
-    if (absent) complaint.set(`@${absent} is not notified. Only members of this chat can be mentioned.`);
+    const warning = whyUnreached(session, channel, text, people);
+    if (warning) complaint.set(warning);
     if (files.send(text, mentioned(text, people, quoted?.sender))) return write("");
     if (!text && !(edited && filesOf(edited).length)) return; // files need no caption
     if (edited) {
@@ -178,6 +181,7 @@ export function Composer(props: ComposerProps) {
       <div class="composer">
         {children}
         <p class="soft">{silence}</p>
+        {drafts.of(channel) && <textarea class="kept" readOnly aria-label="Your draft" value={drafts.of(channel)} />}
       </div>
     );
   }

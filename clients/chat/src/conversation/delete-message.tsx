@@ -1,6 +1,6 @@
+import { summary } from "../base/gist.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import type { DeleteMessageProps } from "../ui/more-api.ts";
-import { summary } from "./message-parts.tsx";
 
 /** Asks before a message is deleted, because nobody can restore it. */
 export function DeleteMessage({ message, onDelete, onClose }: DeleteMessageProps) {

@@ -29,5 +29,5 @@ function hint(info: ChannelInfo, title: string, isSelf: boolean): string {
   if (!title || info.isRequest) return "";
   if (info.class === "direct") return `Only you and ${title} can read this chat. Say hello.`;
   if (info.class === "open") return "To invite people, copy the link from the list of members.";
-  return `${title} can read what you write here.`;
+  return info.name ? `The members of ${title} can read what you write here.` : `${title} can read what you write here.`;
 }

@@ -4,6 +4,7 @@ import { type ChannelEvent, type ChannelId, copyFiles, filesOf } from "@throng/c
 import { isEncrypted } from "@throng/client/encryption";
 import { sendFiles } from "@throng/client/files";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { summary } from "../base/gist.ts";
 import { useKeyState } from "../encryption/state.ts";
 import { sentence } from "../model/errors.ts";
 import { FORWARDED, forwardingOf } from "../model/forwarded.ts";
@@ -18,7 +19,6 @@ import { Problem } from "../ui/field.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
 import { Distinct } from "../ui/name.tsx";
-import { summary } from "./message-parts.tsx";
 
 /** Chats for one message. Each gets its own copy of the files. */
 const CHOSEN_MAX = 10;

@@ -1,7 +1,7 @@
 /** What can be above and below the text of a message: the message that it answers, and reactions. */
 
 import type { ChannelEvent } from "@throng/client";
-import { gist } from "../base/gist.ts";
+import { summary } from "../base/gist.ts";
 import { plural } from "../model/names.ts";
 import { useChat } from "../ui/chat-context.ts";
 import { Line } from "../ui/emoji.tsx";
@@ -64,11 +64,6 @@ export function RepliesLink({ message: { seq, replies } }: { message: ChannelEve
       <b>{plural(replies, "reply", "replies")}</b> {more && <more.NewReplies first={seq} />}
     </button>
   );
-}
-
-/** A message on one line. */
-export function summary(message: Pick<ChannelEvent, "deleted" | "text" | "attributes">): string {
-  return message.deleted ? "Message deleted" : gist(message);
 }
 
 export function Reactions({ message }: { message: ChannelEvent }) {

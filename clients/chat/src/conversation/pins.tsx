@@ -2,6 +2,7 @@
 
 import type { ChannelEvent } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
+import { summary } from "../base/gist.ts";
 import { sentence } from "../model/errors.ts";
 import { brief } from "../model/time.ts";
 import { useChat } from "../ui/chat-context.ts";
@@ -12,7 +13,6 @@ import { useSession, useToday } from "../ui/hooks.ts";
 import type { PinsProps } from "../ui/more-api.ts";
 import { Panel } from "../ui/panel.tsx";
 import { useBack } from "../ui/use-back.ts";
-import { summary } from "./message-parts.tsx";
 
 export function Pins({ channel, notice, shown, onClose }: PinsProps) {
   const { me, people } = useSession();

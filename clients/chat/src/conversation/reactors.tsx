@@ -3,6 +3,7 @@
 import { type ChannelEvent, type Reactor, reactors } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { summary } from "../base/gist.ts";
 import { keysIn } from "../encryption/state.ts";
 import { useChat } from "../ui/chat-context.ts";
 import { Dialog } from "../ui/dialog.tsx";
@@ -11,7 +12,6 @@ import { Problem } from "../ui/field.tsx";
 import { useSession, useView } from "../ui/hooks.ts";
 import { Distinct } from "../ui/name.tsx";
 import { useAttempt } from "../ui/use-attempt.ts";
-import { summary } from "./message-parts.tsx";
 
 /** People on the page, with five elements each. Later pages replace the first ones. */
 const SHOWN_MAX = 300;

@@ -1,8 +1,9 @@
 /** The message that the text in the field answers or replaces. */
 
 import type { ChannelEvent } from "@throng/client";
+import { summary } from "../base/gist.ts";
 import { Icon } from "../ui/icons.tsx";
-import { QuotedAt, summary } from "./message-parts.tsx";
+import { QuotedAt } from "./message-parts.tsx";
 
 /** `message`: the one that is changed, or the number of the one that is answered. */
 export function Topic({ message, onClose }: { message: ChannelEvent | number; onClose: () => void }) {

@@ -70,7 +70,7 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, peop
   /** The text or the place of the cursor has changed. */
   const look = () => {
     const { value = "", selectionStart: end = 0 } = field.current ?? {};
-    const name = people.length ? typedName(value.slice(0, end)) : undefined;
+    const name = typedName(value.slice(0, end));
     // Someone may have been renamed.
     if (name && !suggest(name.query, people, 1).length) {
       for (const { user } of people.slice(0, RECHECKED_MAX)) if (user) session.people.refresh(user, RECHECK_MS);

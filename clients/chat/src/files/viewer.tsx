@@ -2,8 +2,8 @@
 
 import type { Attachment } from "@throng/client";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { isViewing } from "../base/route.ts";
 import { kindOf } from "../model/files.ts";
-import { isViewing } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
 import { useBack } from "../ui/use-back.ts";
 import { useSwipe, useZoom } from "./gestures.ts";

@@ -4,13 +4,13 @@ import { filesOf } from "@throng/client";
 import type { SearchHit } from "@throng/client/search";
 import type { ComponentChildren } from "preact";
 import { hrefOf } from "../base/route.ts";
-import { useEvent } from "../conversation/use-event.ts";
 import { labelOf } from "../model/files.ts";
 import { shortened } from "../model/names.ts";
 import { brief } from "../model/time.ts";
 import { Line } from "../ui/emoji.tsx";
 import { ChatFace } from "../ui/face.tsx";
 import { useSession, useToday, useView } from "../ui/hooks.ts";
+import { useEvent } from "../ui/use-event.ts";
 import type { useMessageSearch } from "./use-message-search.ts";
 
 /** A snippet begins and ends anywhere, so the marks of Markdown may lack their partners. */

@@ -57,7 +57,9 @@ export function useMessageSearch() {
   const { query: typed, channel, isKept } = useView(session.search);
   const heads = new Map(useView(session.client.channels).map(({ id, head }) => [id, head]));
   const query = withChatId(session, typed.trim());
-  const key = query && `${channel} ${query}`;
+  // A device that is unlocked finds more.
+  const unlocks = useView(session.unlocks);
+  const key = query && `${channel} ${unlocks} ${query}`;
   const [answer, setAnswer] = useState<Answer>((isKept && kept.get(session)) || { key: "", pages: [], heads });
   kept.set(session, answer);
   const ask = (cursor?: Cursor) => pageOf(session, query, channel, cursor);

@@ -3,12 +3,12 @@
 import type { ChannelId } from "@throng/client";
 import type { ComponentChildren } from "preact";
 import { hrefOf } from "../base/route.ts";
-import { useEvent } from "../conversation/use-event.ts";
 import { shortened } from "../model/names.ts";
 import { brief } from "../model/time.ts";
 import { Line } from "../ui/emoji.tsx";
 import { ChatFace } from "../ui/face.tsx";
 import { useSession, useToday, useView } from "../ui/hooks.ts";
+import { useEvent } from "../ui/use-event.ts";
 
 interface MessageRowProps {
   readonly channel: ChannelId;

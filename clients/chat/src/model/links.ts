@@ -10,7 +10,7 @@ export interface Link {
 const ADDRESSES = /\b(?:https?:\/\/|www\.|mailto:)[^\s\p{C}<>"`。、，．！？：；（）「」『』【】〈〉《》،؟]+/giu;
 /** A host that Japanese or Chinese words follow directly. */
 const HOST_IN_SENTENCE = /^(?:https?:\/\/)?[\w.-]+\.[a-z]{2,}(?=[\p{sc=Han}\p{sc=Hira}\p{sc=Kana}])/iu;
-const PUNCTUATION = ".,:;!?'’”*_~]}";
+const PUNCTUATION = ".,:;!?'’”*_~";
 
 /** The link to an address. Only three schemes have one, so no text can run a script. */
 export function linkTo(address: string): Link | undefined {
@@ -33,11 +33,13 @@ export function* addressesIn(text: string): Generator<{ readonly start: number; 
 
 /** A sentence may end with an address: "See https://throng.dev/a_(b)." ends before the full stop, after the bracket. */
 function withoutPunctuation(address: string): string {
-  let unopened = count(address, ")") - count(address, "(");
+  const unopened = new Map(
+    ["()", "[]", "{}"].map(([left, right]) => [right, count(address, right!) - count(address, left!)]),
+  );
   let end = address.length;
   for (; end > 0; end -= 1) {
     const last = address.charAt(end - 1);
-    if (last === ")" && unopened > 0) unopened -= 1;
+    if (unopened.get(last)! > 0) unopened.set(last, unopened.get(last)! - 1);
     else if (!PUNCTUATION.includes(last)) break;
   }
   return address.slice(0, end);

@@ -3,6 +3,7 @@
 import markdownIt, { type StateBlock, type StateInline } from "markdown-it";
 import { addressesIn, linkTo } from "./links.ts";
 import { namesIn } from "./mentions.ts";
+import { NO_EMPHASIS } from "./text.ts";
 
 export const parser = markdownIt("zero");
 
@@ -38,10 +39,6 @@ parser.block.ruler.before(
       (String(state.parentType) === "table" && !state.src.slice(state.bMarks[line], state.eMarks[line]).includes("|"))),
   { alt: ["paragraph", "blockquote"] },
 );
-
-/** A product such as 2*3 or a*b, and names of Python in a path or a call, such as `__init__.py` and `self.__dict__`. */
-const NO_EMPHASIS =
-  /(?<=\d)\*+(?=\d)|(?<=[A-Za-z\d])\*(?=[A-Za-z\d])|(?<=\w[./])__\w{1,40}__|__\w{1,40}__(?=\.\w|[(/])/g;
 
 /** For each paragraph, 1 at the characters that belong to an address or a name, or are no emphasis. */
 const literals = new WeakMap<StateInline, Uint8Array>();

@@ -5,10 +5,15 @@ export type Block =
   /** `isCut`: `text` is only the beginning of the code. */
   | { readonly type: "fence"; readonly text: string; readonly language: string; readonly isCut?: boolean };
 
-const FENCE = "```";
+/** The fence that a line opens. After words, it must end the line. Those in quotes and lists are left to the library. */
+function opening(line: string): { words: string; fence: string; first: string } | undefined {
+  const [, words = "", fence, first = ""] = /^([^`]*)(`{3,})([^`]*)$/.exec(line) ?? [];
+  const isOpening = !words || (!/^(?:[>\s]|[-+*] |\d+[.)] )/.test(words) && /^[\w+#.-]*$/.test(first.trimEnd()));
+  return fence && isOpening ? { words: words.trimEnd(), fence, first } : undefined;
+}
 
 /**
- * Text between lines of three backticks is code. It needs no library, so it has its final height at once.
+ * Text between fences of three or more backticks is code. It needs no library, so it has its final height at once.
  *
  * Messages can have 64 KB of any text, so this takes time in proportion to the length. A regular expression that looks
  * for the end of a block from every possible start does not.
@@ -17,21 +22,22 @@ export function blocks(text: string): readonly Block[] {
   const found: Block[] = [];
   const lines = text.split("\n");
   let start = 0;
-  let fence: number | undefined;
+  let open: { at: number; words: string; fence: string; first: string } | undefined;
   for (const [at, line] of lines.entries()) {
-    if (fence === undefined) {
-      if (line.startsWith(FENCE) && !line.includes("`", FENCE.length)) fence = at;
+    if (!open) {
+      const opened = opening(line);
+      open = opened && { at, ...opened };
       continue;
     }
     const end = line.trimEnd();
-    if (!end.endsWith(FENCE)) continue;
-    const code = lines.slice(fence + 1, at);
+    if (!end.endsWith(open.fence)) continue;
+    const code = lines.slice(open.at + 1, at);
     // The closing fence may follow the last line of code directly.
-    if (end !== FENCE) code.push(end.slice(0, -FENCE.length));
-    addText(found, lines.slice(start, fence));
-    found.push(fenceOf(lines[fence]?.slice(FENCE.length) ?? "", code));
+    if (end !== open.fence) code.push(end.slice(0, -open.fence.length));
+    addText(found, [...lines.slice(start, open.at), ...(open.words ? [open.words] : [])]);
+    found.push(fenceOf(open.first, code));
     start = at + 1;
-    fence = undefined;
+    open = undefined;
   }
   addText(found, lines.slice(start));
   return found;
@@ -71,8 +77,17 @@ export function initial(name: string): string {
   return first?.segment ?? "";
 }
 
+/**
+ * Marks that are no emphasis: a product such as 2*3 or a*b, a wildcard in a path, in COUNT(*) or in a regular expression,
+ * and names of Python in a path or a call, such as `__init__.py` and `self.__dict__`.
+ */
+export const NO_EMPHASIS =
+  /(?<=\d)\*+(?=\d)|(?<=[A-Za-z\d])\*(?=[A-Za-z\d])|(?<=\/)\*\*?|\*\*?(?=\/\*)|(?<=\w)\*(?=\/)|(?<=\()\*(?=\))|(?<=\.)\*(?=\w)|(?<=\w[./])__\w{1,40}__|__\w{1,40}__(?=\.\w|[(/])/g;
+
 /** The characters of a message that a preview is made of. This also bounds the time of the patterns below. */
 const PREVIEW_CHARS = 400;
+/** These stand for marks that must stay. Unicode reserves them for such use within a program. */
+const [STAR, UNDERSCORE] = ["\ufdd0", "\ufdd1"];
 const LINE_MARKS = /^ *(?:(?:>+|\*) +)+(?=\S)/gm;
 const TABLE_RULE = /^(?=.*\|)[ |:-]*--[ |:-]*$/gm;
 const LABELLED = /\[([^[\]]+)\]\((?:https?|mailto):\S+\)/g;
@@ -85,12 +100,15 @@ export function oneLine(text: string): string {
   const bare = (marked: string): string => marked.replace(SPANS, (_, __, code, ___, inner) => code ?? bare(inner));
   const pieces = text
     .slice(0, PREVIEW_CHARS)
+    .replace(NO_EMPHASIS, (marks) => marks.replaceAll("*", STAR).replaceAll("_", UNDERSCORE))
     .replace(LINE_MARKS, "")
     .replace(TABLE_RULE, "")
     .split(/```(?:[\w+#-]*$)?/m);
   const words = pieces.map((piece, at) => (at % 2 ? piece : bare(piece.replace(LABELLED, "$1"))));
   return words
     .join("")
+    .replaceAll(STAR, "*")
+    .replaceAll(UNDERSCORE, "_")
     .replace(/[\s\u202a-\u202e]+/g, " ")
     .trim()
     .slice(0, 200);

@@ -7,7 +7,7 @@ import type { ChannelId } from "@throng/client";
 import { subscribe, unsubscribe } from "@throng/client/push";
 import { shareLogin, unshareLogin } from "@throng/client/worker";
 import type { Asked, Opened } from "../base/push-messages.ts";
-import { go, hrefOf, route } from "../base/route.ts";
+import { go, hrefOf, isViewing, route } from "../base/route.ts";
 import { SERVER } from "../base/server.ts";
 import { read, write } from "../base/storage.ts";
 import { Value } from "../base/value.ts";
@@ -158,8 +158,9 @@ export function notifierOf(session: Session): Notifier {
   return notifier;
 }
 
-/** Whether the reader looks at a chat. */
+/** Whether the reader looks at a chat, and no call or picture covers it. */
 function isSeen(channel: ChannelId): boolean {
   const place = route.snapshot;
-  return document.visibilityState === "visible" && document.hasFocus() && place.page === "chat" && place.id === channel;
+  const isInFront = document.visibilityState === "visible" && document.hasFocus() && !isViewing.snapshot;
+  return isInFront && place.page === "chat" && place.id === channel;
 }

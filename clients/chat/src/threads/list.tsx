@@ -3,7 +3,6 @@
 import type { FollowedThread } from "@throng/client/threads";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { hrefOf, route } from "../base/route.ts";
-import { useEvent } from "../conversation/use-event.ts";
 import { plural, shortened } from "../model/names.ts";
 import { steady } from "../model/order.ts";
 import { brief } from "../model/time.ts";
@@ -12,6 +11,7 @@ import { ChatFace } from "../ui/face.tsx";
 import { useSession, useToday, useView } from "../ui/hooks.ts";
 import { ListState } from "../ui/list-state.tsx";
 import { useAttempt } from "../ui/use-attempt.ts";
+import { useEvent } from "../ui/use-event.ts";
 import { useFollowed } from "./followed.ts";
 import { Count } from "./news.tsx";
 

@@ -1,7 +1,7 @@
 import type { UserId, View } from "@throng/client";
 import { createContext } from "preact";
 import { useContext, useEffect, useLayoutEffect, useReducer, useState } from "preact/hooks";
-import { Value } from "../base/value.ts";
+import { isViewing } from "../base/route.ts";
 import { untilTomorrow } from "../model/time.ts";
 import type { Session } from "../session/session.ts";
 
@@ -70,9 +70,6 @@ export function useToday(): number {
   }, [now]);
   return now;
 }
-
-/** Whether a photo or video covers the whole window. */
-export const isViewing = new Value(false);
 
 /** Whether someone looks at the chat in the window. Messages that arrive in the meantime are new to them. */
 export function useAttention(): boolean {

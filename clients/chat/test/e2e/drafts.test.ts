@@ -163,3 +163,29 @@ scenario("a mention that is written after a start without a network reaches its 
   await node.start();
   assert.deepEqual((await stored("@fay please approve"))!.mentions, [3]);
 });
+
+scenario("a name that a message cannot mention is never dropped without a word", skip, async () => {
+  const { owner, path, stored } = await group(["una", "vic", "wes"]);
+  const page = await openWindow(browser, node.url);
+  await logIn(page, "vic");
+  await row(page, "Release").waitFor();
+  await page.context().setOffline(true);
+  await row(page, "Release").click();
+  await field(page).fill("@wes production is down");
+  await field(page).press("Enter");
+  await page.getByText("@wes is not notified, because the members of this chat are not loaded").waitFor();
+  await page.context().setOffline(false);
+  await stored("@wes production is down");
+
+  await owner.request("PATCH", path, { mention_all: "admin" });
+  await page.reload();
+  await field(page).fill("@we");
+  await page.getByRole("option", { name: /wes/ }).waitFor();
+  await field(page).fill("@everyone help");
+  await click(page, "Send");
+  await page.getByText("You may not mention everyone").waitFor();
+
+  await field(page).fill("one more thing");
+  await owner.request("PATCH", path, { post: "admin" });
+  await hasValue(page.getByLabel("Your draft"), "one more thing");
+});

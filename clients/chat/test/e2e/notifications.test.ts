@@ -143,7 +143,8 @@ scenario("a notification follows an edit, and ends with its message, reply or gr
     await expect("good morning");
     await Promise.all([send("the disk is full", { mentions: [ada] }), send("coffee?")]);
     await expect("the disk is full");
-    await own.request("PATCH", `${path}/flags`, { notify: "mentions" });
+    await page.getByRole("button", { name: "Options for Plans" }).dispatchEvent("click");
+    await page.getByRole("button", { name: "Notify about mentions" }).click();
     await page.getByRole("button", { name: "Options for Plans" }).dispatchEvent("click");
     await page.getByRole("button", { name: "Notify about everything" }).waitFor();
     await page.keyboard.press("Escape");

@@ -33,6 +33,7 @@ const FORMATTED = [
   ["3. a\n7. b", "ol(li3(p(a))li7(p(b)))", "3. a 7. b"],
   ["> Friday?\nYes", "blockquote(p(Friday?))p(Yes)", "Friday? Yes"],
   ["*a*\n```js\n*b*\n```", "p(em(a))fence(*b*)", "a *b*"],
+  ["run: ```\nrm *a*\n```\nthen", "p(run:)fence(rm *a*)p(then)", "run: rm *a* then"],
   ["> ```\n> a\n> ```", "blockquote(fence(a))", "a"],
   ["**@bob** and @_eve_ `@dan`", "p(strong(name(@bob)) and name(@_eve_) code(@dan))", "@bob and @_eve_ @dan"],
   ["**https://a.b/_c_/d**", "p(strong(link(https://a.b/_c_/d)))", "https://a.b/_c_/d"],
@@ -53,6 +54,10 @@ test("text without formatting is the same before and after the library has loade
   const others = [
     "2*3*4",
     "SELECT a*b*c",
+    "rm -rf /srv/*/cache/*",
+    "COUNT(*), MAX(*)",
+    'grep ".*foo.*"',
+    "src/**/*.ts and test/**/*.ts and **/*.js",
     "__init__.py, self.__dict__ and __len__()",
     "a * b * c",
     "snake_case_name",
@@ -186,4 +191,9 @@ test("coloured code keeps its text, and an unknown language stays plain", () => 
   );
   for (const language of ["klingon", "constructor", "__proto__"]) assert.equal(highlight(code, language).length, 1);
   assert.equal(highlight(code.repeat(200), "js").length, 1);
+});
+
+test("a longer fence holds a shorter one, and an address keeps its own brackets", () => {
+  assert.equal(shown("````md\n```js\na\n```\n````\nb"), "fence(```js\na\n```)p(b)");
+  assert.deepEqual(hrefs("https://a.b/?c[0] [https://a.b/d]"), ["https://a.b/?c[0]", "https://a.b/d"]);
 });

@@ -2,11 +2,11 @@
 
 import type { Call, Peer } from "@throng/client/calls";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { go, hrefOf, route } from "../../base/route.ts";
+import { go, hrefOf, isViewing, route } from "../../base/route.ts";
 import { isMuted } from "../../model/attention.ts";
 import { listsOf } from "../../session/lists.ts";
 import { ChatFace } from "../../ui/face.tsx";
-import { isViewing, useSession, useView } from "../../ui/hooks.ts";
+import { useSession, useView } from "../../ui/hooks.ts";
 import { CallIcon, elapsed, Key, useStream } from "../parts.tsx";
 import { DeviceDialog } from "./devices.tsx";
 import { type Phone, PhoneContext, usePhone } from "./phone.ts";

@@ -2,8 +2,8 @@
 
 import { type ChannelEvent, type ChannelId, messageAt } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
-import { useSession, useView } from "../ui/hooks.ts";
-import { summary } from "./message-parts.tsx";
+import { summary } from "../base/gist.ts";
+import { useSession, useView } from "./hooks.ts";
 
 /** Pause after a failed attempt. */
 const RETRY_MS = 5_000;

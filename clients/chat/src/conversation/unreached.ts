@@ -1,0 +1,22 @@
+/** A name in a message that notifies no one must not look as if it did. */
+
+import { EVERYONE, type Mentionable, unreached } from "../model/mentions.ts";
+import type { Session } from "../session/session.ts";
+
+/** What the sender must be told about the names in a text, or nothing. `place`: a chat, or a thread in it. */
+export function whyUnreached(session: Session, place: string, text: string, people: readonly Mentionable[]): string {
+  const { client, me, people: known } = session;
+  const info = client.channels.snapshot.find(({ id }) => place.startsWith(id));
+  // A direct chat is the usual place to talk about others.
+  if (!info || info.class === "direct") return "";
+  const names = unreached(text, people).filter((name) => known.named(name)?.id !== me);
+  if (!names.length) return "";
+  const isLoaded = known.members(info)?.every(({ user }) => known.profile(user));
+  if (!isLoaded || client.state.snapshot.status !== "online") {
+    return `@${names[0]} is not notified, because the members of this chat are not loaded. Mention them again when you are online.`;
+  }
+  if (names.includes(EVERYONE)) return "@everyone notifies no one. You may not mention everyone in this chat.";
+  // Other words after an @, such as @media, are no attempt to mention someone.
+  const absent = names.find((name) => known.named(name));
+  return absent ? `@${absent} is not notified. Only members of this chat can be mentioned.` : "";
+}
