@@ -99,7 +99,7 @@ fn valid_frames_match_the_vectors() {
     assert_eq!(types, all, "every type has a vector");
 }
 
-/// SPEC W-JSON-3, W-JSON-4, W-JSON-5, W-JSON-7.
+/// SPEC W-JSON-3, W-JSON-4, W-JSON-5, W-JSON-7, W-JSON-8.
 #[test]
 fn json_texts_are_the_frames_or_the_errors_in_the_vectors() {
     for row in rows("json.json") {

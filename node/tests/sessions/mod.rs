@@ -182,3 +182,50 @@ fn a_developer_chats_in_json_with_a_binary_client() {
     assert_eq!(console.ask(publish, "ACK")["client_msg_id"], id);
     assert!(node.history("bob", "alice").contains("hello in JSON"));
 }
+
+/// SPEC W-JSON-8.
+#[test]
+fn events_have_the_same_words_in_json_frames_as_over_http() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let data = dir.path().join("data");
+    let node = Node::start(&data, &[]);
+    let alice = token(&data, "alice", 600);
+    let mut console = Console::open(&node);
+    console.send(json!({"type": "HELLO"}));
+    console.ask(json!({"type": "AUTH", "token": alice}), "WELCOME");
+    let channel = "41".repeat(16);
+    let bob = UserId::of("throng", "bob").to_string();
+    console.ask(json!({"type": "CREATE", "channel": channel, "members": [bob]}), "CHANNEL");
+    let sends = [
+        json!({"text": "first", "mentions": [2], "silent": true, "attributes": {"64": "cmVk"}}),
+        json!({"text": "second", "thread": 3, "also_in_chat": true, "reply_to": 3}),
+        json!({"kind": "reaction", "target": 3, "text": "👍"}),
+        json!({"kind": "pin", "target": 3, "added": true}),
+        json!({"kind": "edit", "target": 4, "text": "edited"}),
+    ];
+    for (index, mut send) in sends.into_iter().enumerate() {
+        (send["type"], send["channel"]) = ("PUBLISH".into(), channel.as_str().into());
+        send["client_msg_id"] = (index + 1).into();
+        console.ask(send, "ACK");
+    }
+    let settings = json!({"name": "Hi", "post": "admin", "slow_mode_s": 5, "hide_history": true});
+    console.ask(json!({"type": "CONFIGURE", "channel": channel, "settings": settings}), "CHANNEL");
+    let promotion =
+        json!({"type": "MODERATE", "channel": channel, "user": bob, "measure": "role", "role": "admin"});
+    console.ask(promotion, "CHANNEL");
+    console.ask(json!({"type": "LEAVE", "channel": channel, "user": bob}), "CHANNEL");
+
+    let frames = console.ask(json!({"type": "FETCH", "channel": channel, "current": true}), "PAGE");
+    let path = format!("/v1/channels/{channel}/events?after=0");
+    let http = throng_rig::http::Client::new(node.websocket()).ask("GET", &path, &alice, None);
+    let http: Value = http.and_then(|answer| answer.json()).expect("a page");
+    let [frames, http] = [&frames, &http].map(|page| page["events"].as_array().expect("events"));
+    assert_eq!((frames.len(), http.len()), (10, 10));
+    for (frame, http) in frames.iter().zip(http) {
+        let fields = frame.as_object().expect("an object");
+        for (name, value) in fields.iter().filter(|(name, _)| !["origin", "member"].contains(&name.as_str()))
+        {
+            assert_eq!(value, &http[name], "{name} of {frame}");
+        }
+    }
+}

@@ -19,7 +19,7 @@ fields! {
     Typing { channel, has_stopped as "stopped" = false }
     Ping { wants_answer = false, nonce = 0 }
     Pong { nonce = 0 }
-    Close<'a> { code: flat, rule = (ClientRule::GiveUp), retry_after_ms = 0, reason = "" }
+    Close<'a> { code = (Code::NORMAL), rule = (ClientRule::GiveUp), retry_after_ms = 0, reason = "" }
     Presence { request = (RequestId(0)), is_invisible as "invisible" = false, users }
 
     Fetch { channel, after = (Seq(0)), epoch = current_epoch, limit = LIMIT, freshness: flat, is_current as "current" = false }
@@ -36,7 +36,7 @@ fields! {
     Flag { channel, change: flat }
     Mentions { before = 0, limit = LIMIT }
     List { channel, limit = LIMIT, selection: flat }
-    Signal { channel, user = (UserId::NIL), device = (Signal::ALL_DEVICES), call = (Seq(0)), kind, body as "data" = (Bytes::new()) }
+    Signal { channel, user = (UserId::NIL), device = (Signal::ALL_DEVICES), call = (Seq(0)), kind, body: flat }
     Call { channel, action, is_video as "video" = false, call = (Seq(0)), party = 0 }
     Online { channel, users }
     Enroll { replaces = false, batch, last_resort, packages }
@@ -50,7 +50,7 @@ fields! {
     ReadArchive { from = 0 }
 
     Ack { channel, client_msg_id, seq, ts, duplicate }
-    ErrorFrame<'a> { scope: flat, code: flat, rule, retry_after_ms, detail }
+    ErrorFrame<'a> { scope: flat, code, rule, retry_after_ms, detail }
     ReadUpdate { entry: flat }
     TypingUpdate { channel, members }
     Expiring { expires_in_ms }
@@ -58,7 +58,7 @@ fields! {
     SeenBy { channel, marks }
     Digest { channel, after, last, tallies }
     Audience { channel, members, online, reads }
-    Signaled { channel, user, device, call, kind, body as "data" }
+    Signaled { channel, user, device, call, kind, body: flat }
     Renewed { request }
 
     Synced { cursor, more, entries }
@@ -78,6 +78,7 @@ fields! {
     ResetChannel { channel, epoch, floor, head }
     ResetInbox { epoch, user_seq }
 
+    InboxFlags { notify, muted_until, is_archived as "archived", is_marked_unread as "marked_unread" }
     Origin { device, client_msg_id }
     EventChange { seq, state, by, replies, reactions }
     ReactionCount { emoji, count, is_own as "own" }
@@ -233,7 +234,7 @@ fn read_publish(from: &mut Reader<'_>) -> Result<Bytes, Error> {
     let attempt =
         attempt.ok_or_else(|| Error::must_be("oldest", "at least after and at most client_msg_id"))?;
     let kind = from.or("kind", EventKind::MESSAGE)?;
-    let (attributes, body) = read_content(from)?;
+    let (attributes, body) = read_content(kind, from)?;
     let attributes = attributes.as_ref();
     Ok(Frame::Publish(Publish { channel, client_msg_id, attempt, kind, attributes, body: &body }).encoded())
 }

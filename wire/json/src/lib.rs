@@ -7,15 +7,18 @@
 mod content;
 mod field;
 mod frames;
+mod lenient;
 mod limits;
 mod variants;
 
 use bytes::Bytes;
 use field::object::{Reader, Writer};
+pub use lenient::parse;
 use limits::{DEPTH_MAX, VALUES_MAX};
 use serde_json::Value;
+use throng_wire::frame::ErrorScope;
 use throng_wire::limits::TEXT_MAX;
-use throng_wire::{Code, Epoch, Frame, RequestId, varint};
+use throng_wire::{ClientMsgId, Code, Epoch, Frame, RequestId, varint};
 
 /// Why a text is not a frame.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,14 +27,14 @@ pub struct Error {
     pub code: Code,
     /// A sentence that names the mistake, at most [`TEXT_MAX`] bytes.
     pub detail: String,
-    /// The request id, if the text has one.
-    pub request: Option<RequestId>,
+    /// The request or the send that the text names, or else the session.
+    pub scope: ErrorScope,
 }
 
 impl Error {
     fn new(code: Code, mut detail: String) -> Self {
         detail.truncate(detail.floor_char_boundary(TEXT_MAX));
-        Self { code, detail, request: None }
+        Self { code, detail, scope: ErrorScope::Session }
     }
 
     /// A field is missing, or does not have this form.
@@ -56,10 +59,18 @@ pub fn write(frame: &Frame<'_>) -> String {
 /// [`Error`] if the text is not a frame, or is above a limit.
 pub fn read(text: &[u8], epoch: Epoch) -> Result<Bytes, Error> {
     check_size(text)?;
-    let value: Value = serde_json::from_slice(text)
-        .map_err(|error| Error::new(Code::PROTOCOL, format!("not JSON: {error}")))?;
-    let request = value.get("request").and_then(field::number).map(RequestId);
-    payload(&value, epoch).map_err(|error| Error { request, ..error })
+    let value = parse(&String::from_utf8_lossy(text));
+    let value = value.map_err(|error| Error::new(Code::PROTOCOL, format!("not JSON: {error}")))?;
+    payload(&value, epoch).map_err(|error| Error { scope: scope(&value).unwrap_or(error.scope), ..error })
+}
+
+/// The request or the send that waits for the answer to a message.
+fn scope(message: &Value) -> Option<ErrorScope> {
+    let number = |name| field::number(&message[name]);
+    if message["type"] != "PUBLISH" {
+        return Some(ErrorScope::Request(RequestId(number("request")?)));
+    }
+    Some(ErrorScope::Publish(message["channel"].as_str()?.parse().ok()?, ClientMsgId(number("client_msg_id")?)))
 }
 
 fn payload(value: &Value, epoch: Epoch) -> Result<Bytes, Error> {

@@ -1,6 +1,6 @@
 //! Limits on what is read. The caller limits the length of the text.
 
-/// Maximum nesting of objects and lists. The reactions of a PAGE are on level 5.
+/// Maximum nesting of objects and lists. The reactions and files of a PAGE are on level 5.
 pub(crate) const DEPTH_MAX: usize = 8;
 
 /// Maximum number of values in a message. The longest frame of a client, ONLINE, has 1,004. A value takes at most 700

@@ -23,10 +23,6 @@ macro_rules! by_hand {
     )*};
 }
 
-/// The bits of `state` in a row of the inbox that no other type has (SPEC §11).
-const HAS_LEFT: u8 = 0x01;
-const IS_LARGE: u8 = 0x20;
-
 by_hand! {
     Freshness: |freshness, out| match freshness {
         Self::Stale => out.put("freshness", &"stale"),
@@ -61,9 +57,25 @@ by_hand! {
         _ => return Err(Error::must_be("measure", "one of: role, mute, ban")),
     };
 
-    FlagChange: |change, out| out.put("flag", &change.numbers().0).put("value", &change.numbers().1), |from| {
-        let change = Self::from_numbers(from.get("flag")?, from.get("value")?);
-        change.ok_or_else(|| Error::must_be("flag", "the number of a flag that can have this value"))?
+    FlagChange: |change, out| match change {
+        Self::Notify(level) => out.put("notify", level),
+        Self::MutedUntil(until) => out.put("muted_until", until),
+        Self::Archived(is_archived) => out.put("archived", is_archived),
+        Self::MarkedUnread(is_marked) => out.put("marked_unread", is_marked),
+        Self::Accepted(is_accepted) => out.put("accepted", is_accepted),
+    }, |from| {
+        let changes = [
+            from.get::<Option<_>>("notify")?.map(Self::Notify),
+            from.get::<Option<_>>("muted_until")?.map(Self::MutedUntil),
+            from.get::<Option<_>>("archived")?.map(Self::Archived),
+            from.get::<Option<_>>("marked_unread")?.map(Self::MarkedUnread),
+            from.get::<Option<_>>("accepted")?.map(Self::Accepted),
+        ];
+        let [change] = Vec::from_iter(changes.into_iter().flatten())[..] else {
+            let detail = "FLAG needs exactly one of: notify, muted_until, archived, marked_unread, accepted";
+            return Err(Error::new(Code::PROTOCOL, detail.into()));
+        };
+        change
     };
 
     ErrorScope: |scope, out| match scope {
@@ -76,12 +88,6 @@ by_hand! {
             Some(channel) => Self::Publish(channel, from.get("client_msg_id")?),
             None => Self::Session,
         },
-    };
-
-    // The label is for people, and is not read.
-    Code: |code, out| out.put("code", code).put("label", &code.label()), |from| {
-        from.or("label", "")?;
-        from.or("code", Self::NORMAL)?
     };
 
     Lagged: |lagged, out| match lagged {
@@ -117,7 +123,7 @@ by_hand! {
         let sender = from.get("sender")?;
         let ts = from.get("ts")?;
         let origin = from.get("origin")?;
-        let (attributes, body) = read_content(from)?;
+        let (attributes, body) = read_content(kind, from)?;
         Self { seq, kind, sender, ts, origin, attributes, body }
     };
 
@@ -136,21 +142,27 @@ by_hand! {
     };
 
     SyncEntry: |entry, out| {
-        let bits = (u8::from(entry.has_left) * HAS_LEFT) | (u8::from(entry.is_large) * IS_LARGE);
-        out.put("channel", &entry.channel).put("state", &(entry.flags.bits() | entry.consent.bits() | bits));
-        out.put("class", &entry.class).put("peer", &(entry.class == ChannelClass::Direct).then_some(entry.peer));
-        out.put("head", &entry.head).put("messages", &entry.messages);
+        out.put("channel", &entry.channel).put("class", &entry.class);
+        out.put("peer", &(entry.class == ChannelClass::Direct).then_some(entry.peer));
+        out.put("head", &entry.head).put("messages", &entry.messages).put("unread", &entry.unread());
         out.put("read", &entry.read.seq).put("read_messages", &entry.read.messages);
         out.put("own", &entry.own).put("mentions", &entry.mentions);
-        out.put("replies", &entry.replies.count).put("reply_mentions", &entry.replies.mentions);
-        out.put("muted_until", &entry.flags.muted_until).put("user_seq", &entry.user_seq)
+        out.put("unread_replies", &entry.replies.count).put("reply_mentions", &entry.replies.mentions);
+        out.put("has_left", &entry.has_left).put("is_large", &entry.is_large);
+        out.put("is_request", &(entry.consent == Consent::Request).then_some(true));
+        out.put("is_awaited", &(entry.consent == Consent::Awaited).then_some(true));
+        entry.flags.write(out.put("user_seq", &entry.user_seq))
     }, |from| {
-        let state: u8 = from.get("state")?;
+        from.value("unread"); // it follows from the other numbers
         Self {
             channel: from.get("channel")?,
-            has_left: state & HAS_LEFT != 0,
-            is_large: state & IS_LARGE != 0,
-            consent: Consent::from_bits(state),
+            has_left: from.get("has_left")?,
+            is_large: from.get("is_large")?,
+            consent: match (from.or("is_request", false)?, from.or("is_awaited", false)?) {
+                (true, _) => Consent::Request,
+                (false, true) => Consent::Awaited,
+                (false, false) => Consent::Given,
+            },
             class: from.get("class")?,
             peer: from.or("peer", UserId::NIL)?,
             head: from.get("head")?,
@@ -158,8 +170,8 @@ by_hand! {
             read: Mark { seq: from.get("read")?, messages: from.get("read_messages")? },
             own: from.get("own")?,
             mentions: from.get("mentions")?,
-            replies: UnreadReplies::new(from.get("replies")?, from.get("reply_mentions")?),
-            flags: InboxFlags::from_bits(state, from.get("muted_until")?),
+            replies: UnreadReplies::new(from.get("unread_replies")?, from.get("reply_mentions")?),
+            flags: Fields::read(from)?,
             user_seq: from.get("user_seq")?,
         }
     };

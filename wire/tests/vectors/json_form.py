@@ -3,21 +3,80 @@
 import base64
 
 LABELS = {0: "normal", 1: "going_away", 41: "busy", 61: "unsupported", 62: "not_found"}
+KINDS = "message joined left edit delete reaction settings role pin call accepted closed commit devices relay".split()
+ROLES = "member owner admin reader".split()
+LEVELS = "all mentions none every".split()
+FLAGS = {2: "muted_until", 3: "archived", 4: "marked_unread", 5: "accepted"}
 
 
 def encoded(hexadecimal):
     return base64.b64encode(bytes.fromhex(hexadecimal)).decode()
 
 
-def body(fields):
+def opaque(raw):
     """W-JSON-4."""
-    raw = bytes.fromhex(fields["body"])
-    if fields["kind"] in (0, 3) and all(byte >= 0x20 or byte in b"\t\n\r" for byte in raw):
+    if all(byte >= 0x20 or byte in b"\t\n\r" for byte in raw):
         try:
             return {"text": raw.decode()}
         except UnicodeDecodeError:
             pass
+    return {"data": encoded(raw.hex())}
+
+
+def settings(values):
+    """W-JSON-8, for the settings in valid.json."""
+    forms = {
+        "1": ("name", bytes.decode),
+        "4": ("post", lambda raw: ROLES[raw[0]]),
+        "8": ("slow_mode_s", lambda raw: raw[0] if raw else 0),
+    }
+    return {forms[id][0]: forms[id][1](bytes.fromhex(value)) for id, value in values.items()}
+
+
+def attributes(values):
+    """W-JSON-8, for the attributes in valid.json, whose numbers all have one byte."""
+    names = {"1": "target", "2": "thread", "3": "reply_to"}
+    result = {names[id]: int(value, 16) for id, value in values.items() if id in names}
+    if "4" in values:
+        result["mentions"] = list(bytes.fromhex(values["4"]))
+    if others := {id: encoded(value) for id, value in values.items() if int(id) >= 64}:
+        result["attributes"] = others
+    return result
+
+
+def body(fields):
+    """W-JSON-8."""
+    raw = bytes.fromhex(fields["body"])
+    member = {"user": raw[:16].hex(), "member": int.from_bytes(raw[16:20], "big")}
+    match fields["kind"]:
+        case 0 | 3 | str():
+            return opaque(raw)
+        case 1:
+            return member
+        case 4:
+            return {}
+        case 5:
+            return {"text": raw[1:].decode(), "added": raw[0] == 1}
+        case 6 if len(raw) == 2 + raw[1]:
+            return {"settings": settings({str(raw[0]): raw[2:].hex()})}
+        case 7 if len(raw) == 28:
+            restriction = {1: "muted_until", 2: "banned_until"}[raw[21]]
+            return {**member, "role": ROLES[raw[20]], restriction: int.from_bytes(raw[22:], "big")}
+        case 8:
+            return {"added": raw == b"\1"}
     return {"data": encoded(fields["body"])}
+
+
+def inbox_row(fields):
+    state = fields["state"]
+    consent = {0x40: {"is_request": True}, 0x80: {"is_awaited": True}}.get(state & 0xC0, {})
+    return {"has_left": bool(state & 1), "archived": bool(state & 2), "marked_unread": bool(state & 4),
+            "notify": LEVELS[state >> 3 & 3], "is_large": bool(state & 0x20), **consent,
+            "unread": max(0, fields["messages"] - fields["read_messages"] - fields["own"]), "unread_replies": fields["replies"]}
+
+
+def flag(number, value):
+    return {"notify": LEVELS[value]} if number == 1 else {FLAGS[number]: value if number == 2 else bool(value)}
 
 
 def form(fields):
@@ -28,6 +87,16 @@ def form(fields):
             continue
         if name == "body":
             result.update(body(fields))
+        elif name == "kind" and isinstance(value, int) and value < len(KINDS):
+            result[name] = KINDS[value]
+        elif name == "attributes":
+            result.update(attributes(value))
+        elif name == "settings":
+            result[name] = settings(value)
+        elif name in ("state", "replies") and "user_seq" in fields:
+            result.update(inbox_row(fields))
+        elif name in ("flag", "value"):
+            result.update(flag(fields["flag"], fields["value"]))
         elif name == "token":
             result[name] = bytes.fromhex(value).decode()
         elif name in ("ticket", "last_resort", "package", "user_key", "data", "segment", "signature"):
@@ -35,7 +104,7 @@ def form(fields):
         elif name in ("packages", "segments"):
             result[name] = [encoded(item) for item in value]
         elif name == "code":
-            result.update(code=value, label=LABELS.get(value, "unknown"))
+            result[name] = LABELS.get(value, value)
         elif name == "scope":
             result.update({} if value == "session" else value)
         elif name == "freshness" and isinstance(value, dict):
@@ -75,6 +144,18 @@ def rows(m, valid):
     short("CLOSE", {}, code=0, rule="give up", retry_after_ms=0, reason="")
 
     sent = {"type": "PUBLISH", **at, "client_msg_id": 1}
+
+    def words(name, kind, values, raw, **written):
+        frame = m.frame("PUBLISH", **{**at, "client_msg_id": 1, "oldest": 0, "after": None, "try": False, "kind": KINDS.index(kind),
+                                    "attributes": values, "body": raw})
+        result.append({"name": f"words-{name}", "spec": "W-JSON-8", "hex": m.spaced(frame), "json": {**sent, "kind": kind, **written}})
+
+    blob = "b1" * 16
+    words("reaction", "reaction", {"1": "4100"}, "01f09f918d", target=256, text="👍")
+    words("pin", "pin", {"1": "08"}, "01", target=8)
+    words("reply", "message", {"2": "0801", "4": "0003", "7": ""}, "", thread=8, also_in_chat=True, mentions=[3, 0], silent=True)
+    words("file", "message", {"6": blob + "06" + "010161" + "030105"}, "", files=[{"id": blob, "name": "a", "size": 5}])
+
     bad("list", "W-JSON-7", "PROTOCOL", "object", [])
     bad("no-type", "W-JSON-7", "PROTOCOL", "type", {})
     bad("type", "W-JSON-7", "UNSUPPORTED", "type", {"type": "publish"})
@@ -84,6 +165,11 @@ def rows(m, valid):
     bad("two-bodies", "W-JSON-4", "PROTOCOL", "data", {**sent, "text": "hi", "data": "aGk="})
     bad("base64", "W-JSON-4", "PROTOCOL", "data", {**sent, "data": "hi there"})
     bad("attribute", "W-JSON-7", "PROTOCOL", "attributes", {**sent, "attributes": {"3": "5"}})
+    bad("kind", "W-JSON-8", "PROTOCOL", "reaction", {**sent, "kind": "like"})
+    bad("no-emoji", "W-JSON-8", "PROTOCOL", "text", {**sent, "kind": "reaction", "target": 8})
+    bad("no-thread", "W-JSON-8", "PROTOCOL", "also_in_chat", {**sent, "also_in_chat": True})
+    bad("setting", "W-JSON-8", "PROTOCOL", "slow_mode_s", {"type": "CONFIGURE", **at, "settings": {"title": "Hi"}})
+    bad("two-flags", "W-JSON-8", "PROTOCOL", "exactly one", {"type": "FLAG", **at, "archived": True, "notify": "none"})
     bad("window", "W-JSON-7", "PROTOCOL", "oldest", {**sent, "oldest": 2})
     bad("rounded", "W-JSON-3", "PROTOCOL", "client_msg_id", {**sent, "client_msg_id": float(2**53)})
     bad("beyond-varints", "W-JSON-3", "PROTOCOL", "client_msg_id", {**sent, "client_msg_id": 2**62})

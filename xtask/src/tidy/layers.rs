@@ -53,6 +53,7 @@ const LAYERS: &[(&str, &[&str])] = &[
         &[
             "throng-base",
             "throng-wire",
+            "throng-wire-json",
             "throng-runtime",
             "throng-api-core",
             "throng-database",

@@ -4,7 +4,7 @@
 use bytes::{Bytes, BytesMut};
 use throng_base::{Instant, Key};
 use throng_wire::Code;
-use throng_wire::frame::{ErrorFrame, ErrorScope, Frame, Split, split};
+use throng_wire::frame::{ErrorFrame, Frame, Split, split};
 use throng_wire::limits::message_max;
 use throng_ws::{Header, Opcode, encode_header};
 
@@ -65,8 +65,7 @@ impl Gateway {
             );
         }
         self.counters.count_refused_request(code);
-        let scope = error.request.map_or(ErrorScope::Session, ErrorScope::Request);
-        let error = ErrorFrame { scope, code, rule: code.rule(), retry_after_ms: 0, detail };
+        let error = ErrorFrame { scope: error.scope, code, rule: code.rule(), retry_after_ms: 0, detail };
         self.push_unreserved(now, key, &Frame::Error(error));
     }
 }

@@ -3,8 +3,10 @@
 pub(crate) mod object;
 
 use serde_json::Value;
-use throng_wire::code::ClientRule;
+use throng_wire::attributes::File;
+use throng_wire::code::{CODES, ClientRule};
 use throng_wire::frame::*;
+use throng_wire::kinds::KINDS;
 use throng_wire::*;
 
 use crate::Error;
@@ -86,7 +88,27 @@ macro_rules! numbers {
         simple! { $($type: |number, out| Field::write(&number.0, out), |value, name| Field::read(value, name).map($type);)* }
     };
 }
-numbers!(Seq UserSeq Epoch RequestId ClientMsgId MemberNo EventKind Code);
+numbers!(Seq UserSeq Epoch RequestId ClientMsgId MemberNo);
+
+// Those of a later version have no name, and are written as numbers.
+simple! {
+    EventKind: |kind, out| match kind.rules() {
+        Some(rules) => out.text(rules.name),
+        None => out.raw(kind.0),
+    }, |value, name| {
+        let named = KINDS.iter().find(|rules| *value == rules.name).map(|rules| rules.kind);
+        let kind = named.or_else(|| u8::read(value, name).ok().map(Self));
+        kind.ok_or_else(|| Error::must_be(name, "one of: message, edit, delete, reaction, pin"))
+    };
+    Code: |code, out| match code.info() {
+        Some(info) => out.text(info.label),
+        None => out.raw(code.0),
+    }, |value, name| {
+        let named = CODES.iter().find(|info| *value == info.label).map(|info| info.code);
+        let code = named.or_else(|| Field::read(value, name).ok().map(Self));
+        code.ok_or_else(|| Error::must_be(name, "the label of a code, such as normal"))
+    };
+}
 
 macro_rules! ids {
     ($($type:ident $digits:literal)*) => {
@@ -96,7 +118,7 @@ macro_rules! ids {
         };)* }
     };
 }
-ids!(ChannelId 32 UserId 32 DeviceId 16);
+ids!(ChannelId 32 UserId 32 BlobId 32 DeviceId 16);
 
 /// Derives [`Field`] for enums that are written as words.
 macro_rules! words {
@@ -116,6 +138,8 @@ words! {
     MemberList { Present "present", Banned "banned", All "all" }
     PresenceStatus { Unknown "unknown", Online "online", Offline "offline" }
     CallAction { Start "start", Join "join", Leave "leave" }
+    CallStatus { Ongoing "ongoing", Ended "ended", Missed "missed", Declined "declined", Lost "lost" }
+    NotifyLevel { All "all", Mentions "mentions", None "none", Every "every" }
     OwnReaction { None "none", Added "added", Removed "removed" }
     ContentState { Sent "sent", Edited "edited", Erased "erased" }
     ClientRule { Retry "retry", Resume "resume", Reauthenticate "reauthenticate", GiveUp "give up" }
@@ -131,7 +155,7 @@ macro_rules! objects {
         };)* }
     };
 }
-objects!(Origin, Event, EventChange, ReactionCount, SyncEntry, Member, Mention, UserPresence, Tally);
+objects!(Origin, Event, EventChange, ReactionCount, SyncEntry, Member, Mention, UserPresence, Tally, File);
 objects!((MemberNo, Progress), (PresenceStatus, ServerTs), ReadCount, Participant, EnrolledDevice, KeyHolder);
 
 impl<'a, T: Field<'a>> Field<'a> for Option<T> {

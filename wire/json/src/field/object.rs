@@ -70,10 +70,17 @@ impl<'a> Reader<'a> {
         Ok(Self { fields, known: Vec::new(), epoch })
     }
 
+    /// Returns a field as it is. From now on it is known.
+    pub(crate) fn value(&mut self, name: &'static str) -> Option<&'a Value> {
+        if !self.known.contains(&name) {
+            self.known.push(name);
+        }
+        self.fields.get(name).filter(|value| !value.is_null())
+    }
+
     /// Reads a field that must be present, unless its type has a value for an absent one.
     pub(crate) fn get<T: Field<'a>>(&mut self, name: &'static str) -> Result<T, Error> {
-        self.known.push(name);
-        match self.fields.get(name).filter(|value| !value.is_null()) {
+        match self.value(name) {
             Some(value) => T::read(value, name),
             None => T::absent().ok_or_else(|| Error::new(Code::PROTOCOL, format!("field {name} is missing"))),
         }

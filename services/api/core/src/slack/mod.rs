@@ -1,13 +1,11 @@
 //! Turns what programs post to the incoming webhooks of Slack and Mattermost into the Markdown of a message. Unknown fields
 //! and fields of another type are skipped, because an alert that lacks a part is better than none.
 
-mod json;
 mod mentions;
 mod mrkdwn;
 
 use serde_json::Value;
 
-pub use self::json::parse;
 pub use self::mentions::{Mention, mentions};
 use self::mrkdwn::{escaped, link, markdown, plain};
 use crate::limits::POSTED_TEXT_BYTES_MAX;

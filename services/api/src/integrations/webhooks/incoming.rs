@@ -261,7 +261,7 @@ fn message_of(body: &[u8]) -> Result<(String, Vec<Mention>), Problem> {
         field.map(|field| String::from_utf8_lossy(field.value)).or_else(encoded)
     };
     let payload =
-        slack::parse(&String::from_utf8_lossy(body)).or_else(|error| slack::parse(&in_form().ok_or(error)?));
+        throng_wire_json::parse(&String::from_utf8_lossy(body)).or_else(|error| throng_wire_json::parse(&in_form().ok_or(error)?));
     let malformed = |error| format!("Send JSON, or a form with JSON in the field payload: {error}.");
     let payload = payload.map_err(|error| Problem::new(Code::PROTOCOL, malformed(error)))?;
     let empty =

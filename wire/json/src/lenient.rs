@@ -1,4 +1,4 @@
-//! JSON as scripts write it by hand, and as Slack and Mattermost accept it.
+//! JSON as scripts write it by hand, or after they have cut a text in the middle of an emoji. Slack and Mattermost accept it too.
 
 use serde_json::Value;
 
