@@ -5,8 +5,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
-use hyper::Method;
+pub use hyper::Method;
 use serde_json::Value;
+use throng_wire::Code;
+use throng_wire::code::CODES;
 
 use crate::error::ConnectError;
 use crate::limits::{API_BYTES_MAX, API_TIME_MAX};
@@ -25,7 +27,7 @@ pub struct Api {
 pub enum ApiError {
     /// After status 401, set a new token.
     #[error("refused with status {status}: {detail}")]
-    Refused { status: u16, detail: String, retry_after: Option<Duration> },
+    Refused { status: u16, code: Option<Code>, detail: String, retry_after: Option<Duration> },
     /// The server cannot be reached, or its answer is late or malformed.
     #[error(transparent)]
     Network(#[from] io::Error),
@@ -79,7 +81,11 @@ impl Api {
         self.ask(Method::DELETE, path, None).await
     }
 
-    async fn ask(&mut self, method: Method, path: &str, body: Option<&Value>) -> Result<Value, ApiError> {
+    /// Like [`Api::post`], with any method.
+    ///
+    /// # Errors
+    /// [`ApiError`].
+    pub async fn ask(&mut self, method: Method, path: &str, body: Option<&Value>) -> Result<Value, ApiError> {
         let body = body.map(|body| ("application/json", Bytes::from(body.to_string())));
         let asked = self.http.ask_with(method, path, self.token.as_bytes(), body, API_BYTES_MAX);
         let response = tokio::time::timeout(API_TIME_MAX, asked).await.map_err(io::Error::from)??;
@@ -88,13 +94,19 @@ impl Api {
             _ => serde_json::from_slice(&response.body),
         };
         if !(200..300).contains(&response.status) {
-            let detail = body.unwrap_or_default()["detail"].as_str().unwrap_or_default().to_owned();
+            let problem = body.unwrap_or_default();
             return Err(ApiError::Refused {
                 status: response.status,
-                detail,
+                code: code_of(&problem),
+                detail: problem["detail"].as_str().unwrap_or_default().to_owned(),
                 retry_after: response.retry_after,
             });
         }
         Ok(body.map_err(io::Error::from)?)
     }
+}
+
+/// The code of a refusal. Those of proxies have none.
+pub(crate) fn code_of(problem: &Value) -> Option<Code> {
+    CODES.iter().find(|info| problem["code"] == info.label).map(|info| info.code)
 }

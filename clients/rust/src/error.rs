@@ -4,7 +4,7 @@ use std::io;
 
 use throng_client_core::{EndpointError, Reason, RequestError};
 use throng_wire::frame::{ResetChannel, ResetInbox};
-use throng_wire::{Code, Epoch, Seq};
+use throng_wire::{Cause, Code, Epoch, Seq};
 
 use crate::store::StoreError;
 
@@ -35,12 +35,12 @@ pub enum ConnectError {
 }
 
 /// Why an operation failed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Error {
-    /// The server refused the operation permanently. After [`Code::UNKNOWN_OUTCOME`], a send may still be in the
-    /// history.
-    #[error("refused: {0}")]
-    Refused(Code),
+    /// The server refused the operation permanently. The text says what was wrong, and what to change; its wording may
+    /// change. After [`Code::UNKNOWN_OUTCOME`], a send may still be in the history.
+    #[error("refused: {0}: {1}")]
+    Refused(Code, String),
     /// The history cannot be continued from this cursor. Start again from `floor` (contract C5).
     #[error("history starts at event {floor} in epoch {epoch}")]
     Reset {
@@ -63,10 +63,26 @@ pub enum Error {
     Closed,
 }
 
+impl Error {
+    /// The server has answered another request than the one that was made.
+    pub(crate) fn wrong_answer() -> Self {
+        Self::Refused(
+            Code::PROTOCOL,
+            "The server's answer does not fit the request. Tell its operator.".into(),
+        )
+    }
+}
+
+impl From<Cause> for Error {
+    fn from(cause: Cause) -> Self {
+        Self::Refused(cause.code(), cause.sentence().into())
+    }
+}
+
 impl From<RequestError> for Error {
     fn from(error: RequestError) -> Self {
         match error {
-            RequestError::Refused(code) => Self::Refused(code),
+            RequestError::Refused(code, detail) => Self::Refused(code, detail),
             RequestError::Timeout => Self::Timeout,
             RequestError::Closed => Self::Closed,
         }

@@ -17,6 +17,8 @@ pub enum Roots {
     System,
     /// Only the certificates in these PEM files.
     Files(Vec<PathBuf>),
+    /// Only these certificates, such as those of `webpki-root-certs`.
+    Certificates(&'static [CertificateDer<'static>]),
 }
 
 /// ALPN protocol id of the QUIC transport.
@@ -62,6 +64,7 @@ pub fn root_store(roots: &Roots) -> io::Result<RootCertStore> {
             }
         }
         Roots::Files(files) => files.iter().try_for_each(|file| add(&mut store, file))?,
+        Roots::Certificates(all) => _ = store.add_parsable_certificates(all.iter().cloned()),
     }
     Ok(store)
 }

@@ -120,6 +120,22 @@ impl Dialer {
         }
     }
 
+    /// Replaces the UDP sockets. Connections that use them migrate.
+    pub(crate) fn rebind(&self) {
+        let families = [
+            (&self.shared.endpoint_v4, IpAddr::from(Ipv4Addr::UNSPECIFIED)),
+            (&self.shared.endpoint_v6, Ipv6Addr::UNSPECIFIED.into()),
+        ];
+        for (slot, any) in families {
+            if let Some(endpoint) = slot.get()
+                && let Err(error) =
+                    std::net::UdpSocket::bind((any, 0)).and_then(|socket| endpoint.rebind(socket))
+            {
+                tracing::debug!(%error, "QUIC keeps its old socket");
+            }
+        }
+    }
+
     async fn dial_tcp(&self, endpoint: &Endpoint) -> io::Result<TcpStream> {
         let mut last = no_address();
         for address in self.resolve(endpoint).await? {

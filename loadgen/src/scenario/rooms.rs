@@ -245,7 +245,7 @@ impl Rooms {
             ClientEvent::Delivered { event, .. } => return self.delivered(session, event),
             ClientEvent::Acked { client_msg_id, seq, .. } => self.acked(session, *client_msg_id, *seq),
             ClientEvent::Subscribed { head, .. } => self.subscribed(session, *head),
-            ClientEvent::Answered { result, .. } => self.answered(session, result.as_ref().err().copied()),
+            ClientEvent::Answered { result, .. } => self.answered(session, result.as_ref().err().cloned()),
             ClientEvent::Disconnected { .. } => self.seats[session].is_up = false,
             ClientEvent::SendFailed { .. } => self.checks.lost_track += 1,
             ClientEvent::Reset { .. } | ClientEvent::SubscriptionEnded { .. } => self.checks.resets += 1,

@@ -50,7 +50,7 @@ async fn send_all(client: &Client, channel: ChannelId) -> Vec<Content> {
                 let content = Content { kind, attributes: attributes.clone(), body };
                 match client.publish(channel, content.clone()).await {
                     Ok(_) => stored.push(content),
-                    Err(Error::Refused(Code::UNSUPPORTED | Code::LIMIT | Code::NO_TARGET)) => {}
+                    Err(Error::Refused(Code::UNSUPPORTED | Code::LIMIT | Code::NO_TARGET, _)) => {}
                     Err(other) => panic!("{content:?}: {other}"),
                 }
             }

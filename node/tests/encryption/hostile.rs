@@ -157,7 +157,7 @@ async fn the_group_goes_on_after_a_bad_commit_and_bad_ciphertext() {
             alice.send(room, "hello").await;
             let state = eve.client.ask(Keys { channel: room, key: 0 }).await.expect("a member");
             match eve.client.publish(room, Bytes::from(noise(2, state.key_epoch))).await {
-                Err(throng_client::Error::Refused(Code::STALE_KEYS)) => {}
+                Err(throng_client::Error::Refused(Code::STALE_KEYS, _)) => {}
                 answer => break (state, answer.expect("it looks like ciphertext").seq),
             }
         }
@@ -260,7 +260,7 @@ async fn a_token_alone_does_not_replace_the_user_key() {
     let room = alice.found(&[bob.user]).await;
     assert_eq!(["", "a guess that is wrong"].map(|password| stolen.permit(password)), [401; 2]);
     assert_eq!(alice.permit(PASSWORD), 204);
-    assert!(matches!(stolen.device.set_up("stolen", true).await, Err(Error::Refused(Code::FORBIDDEN))));
+    assert!(matches!(stolen.device.set_up("stolen", true).await, Err(Error::Refused(Code::FORBIDDEN, _))));
     for member in [&mut alice, &mut stolen] {
         assert_eq!(member.device.standing().await.expect("answered"), Standing::Ready);
         member.send(room, "as before").await;

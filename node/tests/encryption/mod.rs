@@ -16,7 +16,7 @@ use throng_client::files::{FileError, Files, Treatment};
 use throng_client::{Client, ClientOptions};
 use throng_push_service::PushService;
 use throng_wire::frame::ChannelClass;
-use throng_wire::{Attributes, ChannelId, Code, Content, Reaction, Seq, UserId};
+use throng_wire::{Attributes, ChannelId, Content, Reaction, Seq, UserId};
 
 use crate::channels::Person;
 use crate::observability::collector::Collector;
@@ -132,10 +132,7 @@ async fn chat_and_search(collector: &Collector, service: &PushService) {
     let mut bob = Member::recover(&node, "bob", &key).await;
     push::subscribe(&mut away.person, service);
     let room = alice.device.open_direct(bob.user).await.expect("opened");
-    assert_eq!(
-        alice.client.publish(room, WORDS[0]).await,
-        Err(throng_client::Error::Refused(Code::UNSUPPORTED))
-    );
+    assert_eq!(alice.client.publish(room, WORDS[0]).await, Err(throng_wire::Cause::Plaintext.into()));
 
     let files = Files::new(&options(&node, &alice.person)).expect("a URL");
     let source = home.path().join("zqxjsecret.png");

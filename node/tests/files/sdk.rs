@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use serde_json::json;
 use throng_client::files::{FileError, Files, Treatment, Upload};
-use throng_client::{Client, ClientOptions, Error};
+use throng_client::{Client, ClientOptions};
 use throng_wire::{BlobId, ChannelId, Code, Seq};
 use tokio::io::{AsyncReadExt, AsyncWriteExt, copy, copy_bidirectional};
 use tokio::net::{TcpListener, TcpStream};
@@ -201,7 +201,10 @@ async fn transfers_resume_after_cuts_and_in_the_next_run() {
     let id = file.id;
     let sent = [file];
     let seq = soon(client.publish_files(channel, "", &sent)).await.expect("stored").seq;
-    assert_eq!(soon(client.publish_files(channel, "", &sent)).await, Err(Error::Refused(Code::NO_TARGET)));
+    assert_eq!(
+        soon(client.publish_files(channel, "", &sent)).await,
+        Err(throng_wire::Cause::NoUpload.into())
+    );
     soon(alice.cancel(&saved)).await.expect("it leaves a file that was sent");
 
     let bob = files(&proxy, &chat.bob.token);

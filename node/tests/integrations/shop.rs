@@ -84,7 +84,7 @@ async fn a_customer_sees_the_seller_but_can_neither_see_nor_reach_another_custom
     let options = ClientOptions::new([format!("ws://{}", shop.node.websocket())], &eve.token);
     let session = Client::connect(options).await.expect("connected");
     let open = Open { peer: ann.id.parse().expect("an id"), is_encrypted: false };
-    assert_eq!(session.ask(open).await.err(), Some(Error::Refused(Code::FORBIDDEN)));
+    assert!(matches!(session.ask(open).await, Err(Error::Refused(Code::FORBIDDEN, _))));
 
     let mut trusted = user_of(&shop.node, &mut shop.backend, json!({"subject": "seller", "may_add": true}));
     trusted.must("PUT", &format!("{of_eve}/members/sub:courier"), Value::Null);
@@ -113,7 +113,7 @@ async fn only_the_backend_sends_a_system_message_and_its_user_cannot_change_it()
     let forged =
         Content { attributes: Attributes::NONE.with_system().expect("short"), ..Content::from("Paid.") };
     let sent = session.publish(id_of(&order).parse().expect("an id"), forged).await;
-    assert_eq!(sent.err(), Some(Error::Refused(Code::UNSUPPORTED)));
+    assert_eq!(sent.err(), Some(throng_wire::Cause::System.into()));
 }
 
 #[test]

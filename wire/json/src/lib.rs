@@ -70,7 +70,10 @@ fn scope(message: &Value) -> Option<ErrorScope> {
     if message["type"] != "PUBLISH" {
         return Some(ErrorScope::Request(RequestId(number("request")?)));
     }
-    Some(ErrorScope::Publish(message["channel"].as_str()?.parse().ok()?, ClientMsgId(number("client_msg_id")?)))
+    Some(ErrorScope::Publish(
+        message["channel"].as_str()?.parse().ok()?,
+        ClientMsgId(number("client_msg_id")?),
+    ))
 }
 
 fn payload(value: &Value, epoch: Epoch) -> Result<Bytes, Error> {

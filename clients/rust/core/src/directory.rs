@@ -164,6 +164,11 @@ impl Directory {
         better
     }
 
+    /// Forgets which endpoints have failed, because the client is in another network. Holds remain, since servers have asked for them.
+    pub fn forget_failures(&mut self) {
+        self.setbacks.retain(|(_, setback, _)| *setback == Setback::Held);
+    }
+
     fn has(&self, now: Instant, endpoint: &Endpoint, setback: Setback) -> bool {
         self.setbacks.iter().any(|(at, kind, until)| *kind == setback && *until > now && **at == *endpoint)
     }

@@ -8,7 +8,7 @@ use throng_base::Instant;
 use throng_wire::code::ClientRule;
 use throng_wire::frame::{Answer, Progress, SyncEntry, UserPresence};
 use throng_wire::{
-    ChannelId, ClientMsgId, Code, DeviceId, Epoch, Event, MemberNo, RequestId, Seq, ServerTs, UserId,
+    Cause, ChannelId, ClientMsgId, Code, DeviceId, Epoch, Event, MemberNo, RequestId, Seq, ServerTs, UserId,
 };
 
 use crate::endpoint::Endpoint;
@@ -117,6 +117,8 @@ pub enum ClientEvent {
         client_msg_id: ClientMsgId,
         /// Why it was refused. After [`Code::UNKNOWN_OUTCOME`], the message may still be in the history.
         code: Code,
+        /// What was wrong, and what to change (SPEC W-ERR-6).
+        detail: String,
     },
     /// The next event of a subscribed channel.
     Delivered {
@@ -147,6 +149,8 @@ pub enum ClientEvent {
         channel: ChannelId,
         /// Why it ended.
         code: Code,
+        /// What was wrong, and what to change (SPEC W-ERR-6).
+        detail: String,
     },
     /// The history cannot be continued from the cursor. Events before `floor` are no longer available, and the
     /// subscription continues at `floor`. If the epoch changed, this is a new history (contract C5).
@@ -264,17 +268,23 @@ pub struct Session {
 }
 
 /// Why a request failed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RequestError {
-    /// The server refused the request permanently.
-    #[error("refused: {0}")]
-    Refused(Code),
+    /// The server refused the request permanently. The text says what was wrong, and what to change (SPEC W-ERR-6).
+    #[error("refused: {0}: {1}")]
+    Refused(Code, String),
     /// No final answer arrived before the deadline.
     #[error("no answer in time")]
     Timeout,
     /// The client was closed before the answer arrived.
     #[error("the client is closed")]
     Closed,
+}
+
+impl From<Cause> for RequestError {
+    fn from(cause: Cause) -> Self {
+        Self::Refused(cause.code(), cause.sentence().into())
+    }
 }
 
 /// Why a session, or an attempt to establish one, ended.
@@ -301,6 +311,8 @@ pub enum Reason {
     Protocol(String),
     /// The server asked the client to move to another server, and the client does so.
     GoAway,
+    /// The application has paused the client, which connects again only after [`crate::Client::resume`].
+    Paused,
     /// The application closed the client.
     Local,
 }
@@ -316,6 +328,7 @@ impl fmt::Display for Reason {
             Self::Upgrade(status) => write!(f, "WebSocket upgrade refused: status {status}"),
             Self::Protocol(text) => write!(f, "server violated the protocol: {text}"),
             Self::GoAway => f.write_str("server asked the client to move to another server"),
+            Self::Paused => f.write_str("paused by the application"),
             Self::Local => f.write_str("closed by the application"),
         }
     }

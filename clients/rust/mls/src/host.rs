@@ -6,14 +6,14 @@ use std::io;
 
 use futures_util::future::BoxFuture;
 use throng_wire::frame::{Answer, Op};
-use throng_wire::{ChannelId, Code, Content, Seq, ServerTs, UserId};
+use throng_wire::{Cause, ChannelId, Code, Content, Seq, ServerTs, UserId};
 
 /// Why an operation of a device has failed.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
-    /// The server refused it for good.
-    #[error("refused: {0}")]
-    Refused(Code),
+    /// The server refused it for good. The text says what was wrong, and what to change.
+    #[error("refused: {0}: {1}")]
+    Refused(Code, String),
     /// No answer arrived, or other devices kept changing the keys. It is safe to try again, unless it was a send.
     #[error("the server did not answer in time")]
     Unavailable,
@@ -36,6 +36,22 @@ pub enum Error {
     Vault(#[from] io::Error),
     #[error("MLS: {0}")]
     Mls(String),
+}
+
+impl Error {
+    /// The server has answered in a way that the protocol rules out.
+    pub(crate) fn lie(about: &str) -> Self {
+        Self::Refused(
+            Code::PROTOCOL,
+            format!("The server's answer about {about} cannot be true. Tell its operator."),
+        )
+    }
+}
+
+impl From<Cause> for Error {
+    fn from(cause: Cause) -> Self {
+        Self::Refused(cause.code(), cause.sentence().into())
+    }
 }
 
 impl From<mls_rs::error::MlsError> for Error {

@@ -43,7 +43,7 @@ impl PublishCommand {
     }
 
     pub(crate) fn refuse(self, error: Error) {
-        let _ = self.accepted.map(|accepted| accepted.send(Err(error)));
+        let _ = self.accepted.map(|accepted| accepted.send(Err(error.clone())));
         let _ = self.reply.send(Err(error));
     }
 }
@@ -57,6 +57,9 @@ pub(crate) enum Command {
     Typing { channel: ChannelId, has_stopped: bool, reply: Reply<()> },
     Watch { users: Vec<UserId>, reply: Reply<()> },
     SetInvisible { is_invisible: bool, reply: Reply<()> },
+    Pause { reply: Reply<()> },
+    Resume { reply: Reply<()> },
+    NetworkChanged { reply: Reply<()> },
     Save { reply: Reply<SavedState> },
     Close { reply: Reply<SavedState> },
 }
@@ -336,12 +339,36 @@ impl Driver {
                 self.machine.set_token(now, token);
                 let _ = reply.send(Ok(()));
             }
+            Command::Pause { reply } => {
+                self.machine.pause(now);
+                let _ = reply.send(Ok(()));
+            }
+            Command::Resume { reply } => {
+                if self.machine.is_paused() {
+                    self.connect_afresh(now);
+                }
+                let _ = reply.send(Ok(()));
+            }
+            Command::NetworkChanged { reply } => {
+                if !self.machine.is_paused() {
+                    self.machine.pause(now);
+                    self.connect_afresh(now);
+                }
+                let _ = reply.send(Ok(()));
+            }
             Command::Save { reply } => drop(reply.send(Ok(self.machine.saved_state()))),
             Command::Close { reply } => {
                 self.closing = Some(reply);
                 self.machine.close(now);
             }
         }
+    }
+
+    /// Ends a pause. The network may be another one now, and a phone's system may have closed the UDP socket.
+    fn connect_afresh(&mut self, now: Instant) {
+        self.dialer.rebind();
+        self.finder.iter_mut().for_each(Finder::forget_failures);
+        self.machine.resume(now);
     }
 
     fn subscribe(&mut self, now: Instant, channel: ChannelId, start: Start, reply: Reply<Subscription>) {
@@ -432,9 +459,9 @@ impl Driver {
                     None => self.notice(event), // a send of an earlier run
                 }
             }
-            ClientEvent::SendFailed { channel, client_msg_id, code } => {
+            ClientEvent::SendFailed { channel, client_msg_id, code, ref detail } => {
                 match self.acks.remove(&(channel, client_msg_id)) {
-                    Some(reply) => drop(reply.send(Err(Error::Refused(code)))),
+                    Some(reply) => drop(reply.send(Err(Error::Refused(code, detail.clone())))),
                     None => self.notice(event),
                 }
             }
@@ -459,7 +486,9 @@ impl Driver {
                     let _ = reply.send(Ok(subscription));
                 }
             }
-            ClientEvent::SubscriptionEnded { channel, code } => self.subscription_ended(channel, code),
+            ClientEvent::SubscriptionEnded { channel, code, detail } => {
+                self.subscription_ended(channel, code, detail)
+            }
             ClientEvent::RepeatAcked { .. } => {}
             ClientEvent::Connected(_)
             | ClientEvent::Disconnected { .. }
@@ -488,11 +517,11 @@ impl Driver {
         }
     }
 
-    fn subscription_ended(&mut self, channel: ChannelId, code: throng_wire::Code) {
+    fn subscription_ended(&mut self, channel: ChannelId, code: throng_wire::Code, detail: String) {
         let Some(subscriber) = self.subscribers.remove(&channel) else { return };
         match subscriber.pending {
-            Some((reply, _)) => drop(reply.send(Err(Error::Refused(code)))),
-            None => drop(subscriber.events.send(SubscriptionEvent::Ended(code))),
+            Some((reply, _)) => drop(reply.send(Err(Error::Refused(code, detail)))),
+            None => drop(subscriber.events.send(SubscriptionEvent::Ended(code, detail))),
         }
     }
 

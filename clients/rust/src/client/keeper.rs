@@ -152,7 +152,7 @@ impl Keeper {
                 self.epoch = epoch;
                 Change::Reset(channel, Some((epoch, Seq(floor.0.saturating_sub(1)))))
             }
-            ClientEvent::SubscriptionEnded { channel, code: Code::NOT_FOUND | Code::FORBIDDEN } => {
+            ClientEvent::SubscriptionEnded { channel, code: Code::NOT_FOUND | Code::FORBIDDEN, .. } => {
                 Change::Reset(channel, None)
             }
             _ => return,

@@ -224,7 +224,7 @@ impl Client {
     /// [`Code::LIMIT`] if it has too many emoji; otherwise see [`Client::publish`].
     pub async fn react(&self, channel: ChannelId, target: Seq, reaction: Reaction<'_>) -> Result<(), Error> {
         match self.publish(channel, Content::reaction(target, reaction)).await {
-            Ok(_) | Err(Error::Refused(Code::UNCHANGED)) => Ok(()),
+            Ok(_) | Err(Error::Refused(Code::UNCHANGED, _)) => Ok(()),
             Err(error) => Err(error),
         }
     }
@@ -239,7 +239,7 @@ impl Client {
     /// otherwise see [`Client::publish`].
     pub async fn pin(&self, channel: ChannelId, target: Seq, is_pinned: bool) -> Result<(), Error> {
         match self.publish(channel, Content::pin(target, is_pinned)).await {
-            Ok(_) | Err(Error::Refused(Code::UNCHANGED)) => Ok(()),
+            Ok(_) | Err(Error::Refused(Code::UNCHANGED, _)) => Ok(()),
             Err(error) => Err(error),
         }
     }
@@ -259,7 +259,7 @@ impl Client {
     /// # Errors
     /// See [`Error`].
     pub async fn ask<R: Ask>(&self, request: R) -> Result<R::Answer, Error> {
-        R::Answer::take(self.request(request.into()).await?).ok_or(Error::Refused(Code::PROTOCOL))
+        R::Answer::take(self.request(request.into()).await?).ok_or_else(Error::wrong_answer)
     }
 
     pub(crate) async fn request(&self, request: Op) -> Result<Answer, Error> {
@@ -288,7 +288,7 @@ impl Client {
     ) -> Result<Channel, Error> {
         let created = self.ask(Create { channel, class, members }).await?;
         // Another id could be that of a plain channel (SPEC W-KEY-1).
-        if created.channel == channel { Ok(created) } else { Err(Error::Refused(Code::PROTOCOL)) }
+        if created.channel == channel { Ok(created) } else { Err(Error::wrong_answer()) }
     }
 
     /// Joins an open channel.
@@ -351,7 +351,7 @@ impl Client {
     /// [`Error::Refused`] with [`Code::FORBIDDEN`] if the role of the user does not allow it, and with [`Code::LIMIT`]
     /// if a text is too long or has control characters.
     pub async fn configure(&self, channel: ChannelId, changes: &[Setting]) -> Result<Channel, Error> {
-        let changes = Setting::write_all(changes).map_err(|cause| Error::Refused(cause.code()))?;
+        let changes = Setting::write_all(changes)?;
         self.ask(Configure { channel, changes }).await
     }
 
@@ -562,6 +562,32 @@ impl Client {
         self.command(|reply| Command::SetToken { token, reply }).await
     }
 
+    /// Ends the session, and opens none until [`Client::resume`], for an app that goes to the background. Sends and
+    /// subscriptions are kept. Requests still end with [`Error::Timeout`].
+    ///
+    /// # Errors
+    /// [`Error::Closed`].
+    pub async fn pause(&self) -> Result<(), Error> {
+        self.command(|reply| Command::Pause { reply }).await
+    }
+
+    /// Connects at once after [`Client::pause`]. Otherwise it does nothing.
+    ///
+    /// # Errors
+    /// [`Error::Closed`].
+    pub async fn resume(&self) -> Result<(), Error> {
+        self.command(|reply| Command::Resume { reply }).await
+    }
+
+    /// Replaces the connection at once, and tries the best transport again. Without this call, the client needs several seconds
+    /// to notice that its address has changed. A paused client stays paused.
+    ///
+    /// # Errors
+    /// [`Error::Closed`].
+    pub async fn network_changed(&self) -> Result<(), Error> {
+        self.command(|reply| Command::NetworkChanged { reply }).await
+    }
+
     /// Returns the cursors and the outbox. Pass them to the next run of this device in [`ClientOptions::saved`].
     ///
     /// # Errors
@@ -591,8 +617,7 @@ impl Client {
 /// Keeps plaintext for an encrypted channel from reaching the server.
 fn guarded(channel: ChannelId, content: Content) -> Result<Content, Error> {
     if channel.is_encrypted() {
-        Action::read_in(&channel, content.kind, content.attributes.as_ref(), &content.body)
-            .map_err(|cause| Error::Refused(cause.code()))?;
+        Action::read_in(&channel, content.kind, content.attributes.as_ref(), &content.body)?;
     }
     Ok(content)
 }

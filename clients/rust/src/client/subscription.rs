@@ -32,8 +32,8 @@ pub enum SubscriptionEvent {
         /// Number of the newest event.
         head: Seq,
     },
-    /// The subscription has ended permanently.
-    Ended(Code),
+    /// The subscription has ended permanently, for the reason in the text.
+    Ended(Code, String),
 }
 
 /// Yields every event of a channel exactly once and in order, across reconnects. Dropping it unsubscribes.

@@ -128,7 +128,7 @@ async fn keep_up(client: Client, mut notices: Notices, device: Arc<Mutex<Device>
                 let mut device = device.lock().await;
                 device.take_requests();
                 match device.update(channel).await {
-                    Ok(()) | Err(Error::Refused(_)) => {}
+                    Ok(()) | Err(Error::Refused(..)) => {}
                     Err(_) => _ = failed.insert(channel),
                 }
                 // A new device makes all channels due. Above the rate, each would keep the device from the app for seconds.
@@ -178,7 +178,7 @@ async fn review(
 impl From<crate::Error> for Error {
     fn from(error: crate::Error) -> Self {
         match error {
-            crate::Error::Refused(code) => Self::Refused(code),
+            crate::Error::Refused(code, detail) => Self::Refused(code, detail),
             _ => Self::Unavailable,
         }
     }

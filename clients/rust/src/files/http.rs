@@ -15,7 +15,6 @@ use hyper::{HeaderMap, Method, Request, StatusCode};
 use hyper_util::rt::TokioIo;
 use serde_json::Value;
 use throng_client_core::Endpoint;
-use throng_wire::code::CODES;
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;
 
@@ -84,7 +83,7 @@ impl Response {
         let detail = problem["detail"].as_str().or(self.status.canonical_reason());
         FileError::Refused {
             status: self.status.as_u16(),
-            code: CODES.iter().find(|info| problem["code"] == info.label).map(|info| info.code),
+            code: crate::api::code_of(&problem),
             detail: detail.unwrap_or_default().to_owned(),
             retry_after: self.number("retry-after").map(Duration::from_secs),
         }

@@ -36,7 +36,7 @@ mod upload;
 use core::fmt;
 
 use throng_client_core::Endpoint;
-use throng_wire::{ChannelId, Code, Content};
+use throng_wire::{Cause, ChannelId, Content};
 use tokio::sync::watch;
 
 pub use download::Link;
@@ -90,7 +90,7 @@ impl Client {
     /// Like [`Client::publish`], with up to ten files that this user has uploaded to the channel. The body may be empty.
     ///
     /// # Errors
-    /// [`Error::Refused`] with [`Code::NO_TARGET`] if a file was sent before or given up, and with [`Code::LIMIT`] if there
+    /// [`Error::Refused`] with NO_TARGET if a file was sent before or given up, and with LIMIT if there
     /// are too many, or the attributes with their descriptions exceed 1 KiB; otherwise see [`Client::publish`].
     pub async fn publish_files(
         &self,
@@ -100,8 +100,7 @@ impl Client {
     ) -> Result<Ack, Error> {
         let mut content: Content = content.into();
         if !files.is_empty() {
-            content.attributes =
-                content.attributes.with_files(files).map_err(|_| Error::Refused(Code::LIMIT))?;
+            content.attributes = content.attributes.with_files(files).map_err(|_| Cause::Attributes)?;
         }
         self.publish(channel, content).await
     }

@@ -181,7 +181,7 @@ impl Finder {
         let Some(endpoint) = session.or_else(|| self.unproven.take()) else { return };
         match reason {
             Reason::Closed { code: Code::TICKET_REQUIRED, .. } => self.needs_list = true,
-            Reason::Closed { rule: ClientRule::Reauthenticate, .. } => {}
+            Reason::Closed { rule: ClientRule::Reauthenticate, .. } | Reason::Paused => {}
             Reason::Closed { .. } => self.directory.avoid(now, endpoint),
             _ if had_session => self.directory.avoid(now, endpoint),
             _ => self.directory.failed(now, endpoint),
@@ -194,6 +194,13 @@ impl Finder {
         self.better_at = None;
         self.unproven = None;
         self.set_endpoint(None);
+    }
+
+    /// The client may be in another network, in which other transports work.
+    pub(crate) fn forget_failures(&mut self) {
+        self.directory.forget_failures();
+        self.discovery = JoinSet::new(); // its answer would go to the old address
+        self.prepared = None;
     }
 
     /// Waits for something to pass to [`Finder::handle`]. Cancel safe.

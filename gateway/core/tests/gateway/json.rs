@@ -61,8 +61,12 @@ fn a_mistake_is_named_and_ends_only_a_session_that_is_not_open() {
     let mut world = World::new();
     let key = session(&mut world);
     let [error] = &say(&mut world, key, r#"{"type":"FETCH","request":4}"#)[..] else { panic!("one frame") };
-    assert!(error.starts_with(r#"{"type":"ERROR","request":4,"code":"protocol","#) && error.contains("field channel"));
-    let publish = |fields| format!(r#"{{"type":"PUBLISH","channel":"{}","client_msg_id":9,{fields}}}"#, channel(1));
+    assert!(
+        error.starts_with(r#"{"type":"ERROR","request":4,"code":"protocol","#)
+            && error.contains("field channel")
+    );
+    let publish =
+        |fields| format!(r#"{{"type":"PUBLISH","channel":"{}","client_msg_id":9,{fields}}}"#, channel(1));
     let refusal = format!(r#"{{"type":"ERROR","channel":"{}","client_msg_id":9,"#, channel(1));
     assert!(say(&mut world, key, &publish(r#""txt":"""#))[0].starts_with(&refusal));
     assert!(say(&mut world, key, &publish(r#""text":"cut \ud83d""#))[1].ends_with("cut \u{fffd}\"}"));

@@ -135,7 +135,8 @@ impl Reads {
             // Retention has deleted these events.
             Ok(Answer::ResetChannel(_)) => {
                 self.failed += 1;
-                self.last_error = Some(RequestError::Refused(Code::STALE_EPOCH));
+                self.last_error =
+                    Some(RequestError::Refused(Code::STALE_EPOCH, "The history was reset.".into()));
             }
             Ok(_) => sender.checks.history_errors += 1,
             Err(error) => (self.failed, self.last_error) = (self.failed + 1, Some(error)),

@@ -156,7 +156,7 @@ impl<'a> Run<'a> {
             report.outcome(Exit::Objective, format!("{} sends refused (last: {code})", phase.refused));
         }
         if let Some((failed, error)) =
-            reads.as_ref().and_then(|reads| Some((reads.failed, reads.last_error?)))
+            reads.as_ref().and_then(|reads| Some((reads.failed, reads.last_error.as_ref()?)))
         {
             report.outcome(Exit::Objective, format!("{failed} reads failed (last: {error})"));
         }

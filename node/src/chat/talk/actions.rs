@@ -8,7 +8,7 @@ use throng_client::{Cursor, Error};
 use throng_runtime::{outln, unix_millis};
 use throng_wire::attributes::AttributesError;
 use throng_wire::frame::{Freshness, MemberList, Selection};
-use throng_wire::{Attributes, Code, Content, ServerTs};
+use throng_wire::{Attributes, Content, ServerTs};
 
 use super::conversation::Conversation;
 use super::failed;
@@ -30,7 +30,7 @@ const HITS_MAX: usize = 20;
 impl From<encryption::Error> for NotDone {
     fn from(error: encryption::Error) -> Self {
         match error {
-            encryption::Error::Refused(code) => Error::Refused(code).into(),
+            encryption::Error::Refused(code, detail) => Error::Refused(code, detail).into(),
             encryption::Error::Vault(_) | encryption::Error::Locked => {
                 Self::Failed(failed("the request failed", &error))
             }
@@ -48,7 +48,7 @@ impl From<Failure> for NotDone {
 impl From<Error> for NotDone {
     fn from(error: Error) -> Self {
         match error {
-            Error::Refused(code) => Self::Refused(code.to_string()),
+            Error::Refused(code, detail) => Self::Refused(format!("{code}: {}", escaped(&detail))),
             Error::Reset { .. } => Self::Refused("the history has no such event".into()),
             error => Self::Failed(failed("the request failed", &error)),
         }
@@ -145,7 +145,7 @@ impl Conversation {
         add: impl FnOnce(&Attributes) -> Result<Attributes, AttributesError>,
     ) -> Result<(), NotDone> {
         let message = self.message(text).await?;
-        let attributes = add(&message.attributes).map_err(|_| Error::Refused(Code::LIMIT))?;
+        let attributes = add(&message.attributes).map_err(|_| Error::from(throng_wire::Cause::Attributes))?;
         self.publish(Content { attributes, ..message }).await?;
         Ok(())
     }

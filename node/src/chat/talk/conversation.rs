@@ -210,7 +210,7 @@ async fn groups_named(client: &Client, name: &str) -> Result<Vec<ChannelId>, Err
     for entry in newest.iter().filter(|entry| !entry.channel.is_direct() && !entry.has_left) {
         match client.settings(entry.channel).await {
             Ok(state) if *state.values().name == *name => found.push(entry.channel),
-            Ok(_) | Err(Error::Refused(Code::NOT_FOUND)) => {}
+            Ok(_) | Err(Error::Refused(Code::NOT_FOUND, _)) => {}
             Err(error) => return Err(error),
         }
     }

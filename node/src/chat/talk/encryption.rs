@@ -153,7 +153,7 @@ fn not_enrolled(args: &ConnectArgs, error: &Error) -> Failure {
             "{error}; `throng keys --as {} --replace` makes a new one, and `--recover --replace` takes an earlier one back",
             args.user
         )),
-        Error::Refused(Code::FORBIDDEN) => Failure::Config(
+        Error::Refused(Code::FORBIDDEN, _) => Failure::Config(
             "this device may not replace the user's key; that takes --replace or, with --token, a permit from POST /v1/me/key-permit".into(),
         ),
         _ => failed("cannot enroll this device", error),

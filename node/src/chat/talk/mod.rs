@@ -116,7 +116,7 @@ async fn show(talk: &mut Conversation, event: Option<SubscriptionEvent>) -> Resu
             outln!("(history before #{floor} was deleted)");
             Ok(None)
         }
-        Some(SubscriptionEvent::Ended(code)) => {
+        Some(SubscriptionEvent::Ended(code, _)) => {
             Err(Failure::Runtime(format!("the conversation ended: {code}")))
         }
         None => Err(Failure::Runtime("the connection is closed".into())),

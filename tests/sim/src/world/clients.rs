@@ -301,14 +301,14 @@ impl World {
                 let content = &self.actors[actor].contents[&(channel, client_msg_id)];
                 self.model.acked(&self.known_as(actor, self.number_of(channel), content), seq.0);
             }
-            ClientEvent::SendFailed { channel, client_msg_id, code } => {
+            ClientEvent::SendFailed { channel, client_msg_id, code, .. } => {
                 let content = self.actors[actor].contents[&(channel, client_msg_id)].clone();
                 self.send_failed(actor, self.number_of(channel), &content, code);
             }
             ClientEvent::Delivered { channel, event, messages, state } => {
                 self.delivered(actor, channel, &event, messages, state);
             }
-            ClientEvent::SubscriptionEnded { channel, code } if !self.may_end(actor, channel) => {
+            ClientEvent::SubscriptionEnded { channel, code, .. } if !self.may_end(actor, channel) => {
                 let text = format!("client {actor}'s subscription of {channel} ended with {code}");
                 self.model.violations.push(text);
             }

@@ -136,7 +136,7 @@ impl World {
             }
             Ok(Answer::ResetChannel(_)) => self.model.read_reset(actor, id.0),
             Ok(other) => self.model.violations.push(format!("a FETCH was answered with {other:?}")),
-            Err(RequestError::Refused(code)) => {
+            Err(RequestError::Refused(code, _)) => {
                 self.model.read_failed(actor, id.0, Some(&code.to_string()));
             }
             Err(RequestError::Timeout | RequestError::Closed) => self.model.read_failed(actor, id.0, None),

@@ -45,7 +45,9 @@ pub(super) fn write(kind: EventKind, body: &[u8], out: &mut Writer) {
 fn write_words(kind: EventKind, body: &[u8], out: &mut Writer) -> Option<()> {
     match (kind, body) {
         (EventKind::MESSAGE | EventKind::EDIT, _) => write_opaque(body, out),
-        (EventKind::JOINED | EventKind::LEFT | EventKind::ACCEPTED, _) => Membership::decode(body)?.write(out),
+        (EventKind::JOINED | EventKind::LEFT | EventKind::ACCEPTED, _) => {
+            Membership::decode(body)?.write(out)
+        }
         (EventKind::ROLE, _) => Standing::decode(body).filter(|it| it.encode() == body)?.write(out),
         (EventKind::CALL, _) => CallUpdate::decode(body).filter(|it| it.encode() == body)?.write(out),
         (EventKind::REACTION, _) => Reaction::decode(body).ok()?.write(out),
@@ -71,7 +73,9 @@ pub(super) fn read(kind: EventKind, from: &mut Reader<'_>) -> Result<Bytes, Erro
         EventKind::CALL => CallUpdate::read(from)?.encode(),
         EventKind::REACTION => Reaction::read(from)?.encode(),
         EventKind::PIN => vec![u8::from(from.or("added", true)?)].into(),
-        EventKind::SETTINGS => Bytes::copy_from_slice(from.get::<Attributes>("settings")?.as_ref().as_bytes()),
+        EventKind::SETTINGS => {
+            Bytes::copy_from_slice(from.get::<Attributes>("settings")?.as_ref().as_bytes())
+        }
         EventKind::COMMIT => {
             let mut body = BytesMut::new();
             varint::encode(from.get("key_epoch")?, &mut body);

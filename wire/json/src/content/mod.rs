@@ -71,7 +71,8 @@ fn with_numbered(named: &Attributes, from: &mut Reader<'_>) -> Result<Attributes
     };
     let Some(value) = from.value("attributes") else { return Ok(named.clone()) };
     let all: Option<Vec<_>> = value.as_object().and_then(|object| object.iter().map(one).collect());
-    let all = all.ok_or_else(|| Error::must_be("attributes", "an object with numbers as keys and base64 as values"))?;
+    let all = all
+        .ok_or_else(|| Error::must_be("attributes", "an object with numbers as keys and base64 as values"))?;
     Ok(Attributes::new(named.as_ref().iter().chain(all.iter().map(|(id, value)| (*id, &value[..]))))?)
 }
 

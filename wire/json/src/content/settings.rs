@@ -22,7 +22,8 @@ pub(super) fn write(settings: AttributesRef<'_>, out: &mut Writer) {
         let mut others = Vec::new();
         for (id, value) in settings.iter() {
             let is_exact = |setting: &Setting| {
-                Setting::write_all(core::slice::from_ref(setting)).is_ok_and(|it| it.as_ref().get(id) == Some(value))
+                Setting::write_all(core::slice::from_ref(setting))
+                    .is_ok_and(|it| it.as_ref().get(id) == Some(value))
             };
             match Setting::read(id, value).ok().filter(is_exact) {
                 Some(setting) => write_named(&setting, out),

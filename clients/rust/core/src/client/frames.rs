@@ -146,7 +146,12 @@ impl Client {
                 self.channels.mark_sends(channel);
             }
         } else if self.finish_send(now, channel, id) {
-            self.emit(ClientEvent::SendFailed { channel, client_msg_id: id, code: error.code });
+            self.emit(ClientEvent::SendFailed {
+                channel,
+                client_msg_id: id,
+                code: error.code,
+                detail: error.detail.into(),
+            });
         }
     }
 
@@ -155,13 +160,19 @@ impl Client {
         let retry = error.rule != ClientRule::GiveUp;
         match self.requests.owner(id) {
             Some(Owner::User(_)) if retry => self.requests.retry(id, now, delay),
-            Some(Owner::User(_)) => self.answer(id, Err(RequestError::Refused(error.code))),
+            Some(Owner::User(_)) => {
+                self.answer(id, Err(RequestError::Refused(error.code, error.detail.into())))
+            }
             Some(&(Owner::Subscribe(channel) | Owner::Gap(channel))) => {
                 self.requests.finish(id);
                 if retry {
                     self.feed_request_failed(now, channel, id, delay);
                 } else if self.drop_feed(channel) {
-                    self.emit(ClientEvent::SubscriptionEnded { channel, code: error.code });
+                    self.emit(ClientEvent::SubscriptionEnded {
+                        channel,
+                        code: error.code,
+                        detail: error.detail.into(),
+                    });
                 }
             }
             Some(Owner::Inbox) => {

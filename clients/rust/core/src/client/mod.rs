@@ -73,6 +73,8 @@ enum Phase {
     Open { since: Instant },
     /// The token was refused. The client waits for a new one.
     Parked,
+    /// The application has asked for no connection until further notice.
+    Paused,
     /// The client has ended and will not connect again.
     Done,
 }
@@ -329,7 +331,10 @@ impl Client {
         let is_supported = request.info().callers.has_clients() && !matches!(request, Op::Subscribe(_));
         let id = self.requests.add_user(now, request, now + self.config.request_deadline);
         if !is_supported {
-            self.answer(id, Err(RequestError::Refused(Code::UNSUPPORTED)));
+            self.answer(
+                id,
+                Err(RequestError::Refused(Code::UNSUPPORTED, "A session cannot make this request.".into())),
+            );
         }
         self.work(now);
         Ok(id)

@@ -84,6 +84,32 @@ impl Client {
         }
     }
 
+    /// Ends the session, and opens none until [`Client::resume`]. Sends, requests and subscriptions are kept for the next one.
+    pub fn pause(&mut self, now: Instant) {
+        match self.phase {
+            Phase::Paused | Phase::Done => return,
+            Phase::Parked => {}
+            _ => {
+                self.end_spare();
+                self.leave(now, Reason::Paused);
+            }
+        }
+        self.phase = Phase::Paused;
+    }
+
+    /// Connects at once after [`Client::pause`], however often earlier attempts have failed.
+    pub fn resume(&mut self, now: Instant) {
+        if self.phase == Phase::Paused {
+            self.failures = 0;
+            self.phase = if self.refused.is_some() { Phase::Parked } else { Phase::Waiting { until: now } };
+        }
+    }
+
+    /// Whether the client waits for [`Client::resume`].
+    pub fn is_paused(&self) -> bool {
+        self.phase == Phase::Paused
+    }
+
     /// Takes bytes from the transport, split in any way. They are unmasked and parsed in place.
     pub fn handle_bytes(&mut self, now: Instant, input: &mut [u8]) {
         let Some(mut codec) = self.codec.take() else { return };
@@ -182,7 +208,7 @@ impl Client {
     /// Sends CLOSE and disconnects, either to move to another server or to end the client.
     pub(super) fn leave(&mut self, now: Instant, reason: Reason) {
         if let Some(codec) = self.codec.as_mut().filter(|codec| codec.is_ready()) {
-            let code = if reason == Reason::Local { Code::NORMAL } else { Code::GOING_AWAY };
+            let code = if reason == Reason::GoAway { Code::GOING_AWAY } else { Code::NORMAL };
             let close = Close { code, rule: code.rule(), retry_after_ms: 0, reason: "" };
             codec.encode(&Frame::Close(close), &mut self.outgoing);
             codec.seal(&mut self.outgoing);

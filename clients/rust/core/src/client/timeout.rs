@@ -31,6 +31,7 @@ impl Client {
             | Phase::Connecting { .. }
             | Phase::Greeting { .. }
             | Phase::Parked
+            | Phase::Paused
             | Phase::Done => {}
         }
         self.expire_spare(now);
@@ -46,7 +47,7 @@ impl Client {
             Phase::Waiting { until } => Some(until),
             Phase::Connecting { deadline } | Phase::Greeting { deadline } => Some(deadline),
             Phase::Open { .. } => Some(self.session_deadline()),
-            Phase::Parked | Phase::Done => None,
+            Phase::Parked | Phase::Paused | Phase::Done => None,
         };
         let (channels, inbox) = if self.is_open() {
             (self.channels.next_timer(), self.inbox.pause.filter(|_| self.inbox.wanted))

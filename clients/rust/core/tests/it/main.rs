@@ -2,6 +2,7 @@
 
 mod hints;
 mod moving;
+mod pause;
 mod ping;
 mod renew;
 mod scenarios;

@@ -648,7 +648,7 @@ fn a_refusal_with_an_unknown_code_is_handled_by_its_rule() {
     let refused = |world: &mut World, rule| {
         let id = publish(world, 1, "hello");
         let scope = ErrorScope::Publish(channel(1), id);
-        let error = ErrorFrame { scope, code: LATER, rule, retry_after_ms: 0, detail: "" };
+        let error = ErrorFrame { scope, code: LATER, rule, retry_after_ms: 0, detail: "why" };
         world.server.send(&Frame::Error(error)); // before the server answers the send itself
         id
     };
@@ -658,7 +658,12 @@ fn a_refusal_with_an_unknown_code_is_handled_by_its_rule() {
 
     let given_up = refused(&mut world, ClientRule::GiveUp);
     world.run_for(SECOND);
-    let failed = ClientEvent::SendFailed { channel: channel(1), client_msg_id: given_up, code: LATER };
+    let failed = ClientEvent::SendFailed {
+        channel: channel(1),
+        client_msg_id: given_up,
+        code: LATER,
+        detail: "why".into(),
+    };
     assert_eq!((world.count(|event| *event == failed), acked(&world, given_up)), (1, 0));
 
     for rule in [ClientRule::Retry, ClientRule::Resume] {

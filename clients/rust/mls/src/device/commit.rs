@@ -5,7 +5,7 @@ use mls_rs::{ExtensionList, MlsMessage};
 use throng_wire::frame::{Claim, Commit, CommitSummary, DeviceList, Devices, KeyState, Keys};
 use throng_wire::limits::{COMMIT_PIECE_MAX, COMMIT_PIECES_MAX, ENROLLED_DEVICES_MAX, LEAVES_MAX};
 use throng_wire::mls::{Owner, group_id, key_id};
-use throng_wire::{Code, UserId};
+use throng_wire::{Cause, Code, UserId};
 use x25519_dalek::x25519;
 
 use crate::device::chat::{Absence, Chat, Pending};
@@ -58,11 +58,7 @@ impl Device {
             let state = self.ask(Keys { channel: chat.id, key: 0 }).await?;
             self.catch_up(chat).await?;
             self.advance(chat, state.key_epoch).await?;
-            let own = state
-                .members
-                .iter()
-                .find(|it| it.user == self.user)
-                .ok_or(Error::Refused(Code::NOT_FOUND))?;
+            let own = state.members.iter().find(|it| it.user == self.user).ok_or(Cause::NotMember)?;
             if state.key_epoch < reached && attempt >= WAITS_MAX {
                 // An earlier answer has led this device to a key epoch that the channel does not have.
                 chat.leave(Absence::Lost);
@@ -158,8 +154,8 @@ impl Device {
         for piece in whole.pieces(&commit, &welcome) {
             match self.ask(piece).await {
                 Ok(_) => {}
-                Err(Error::Refused(Code::STALE_KEYS)) => return Ok(true),
-                Err(error @ Error::Refused(_)) => {
+                Err(Error::Refused(Code::STALE_KEYS, _)) => return Ok(true),
+                Err(error @ Error::Refused(..)) => {
                     self.catch_up(chat).await?; // an earlier attempt may have been stored
                     chat.progress.pending = None;
                     return self.save(chat).and(Err(error));
@@ -181,7 +177,7 @@ impl Device {
         if let Some(peer) = self.peer(chat.id).await?
             && (!is_member(peer) || state.members.iter().any(|it| ![self.user, peer].contains(&it.user)))
         {
-            return Err(Error::Refused(Code::PROTOCOL));
+            return Err(Error::lie("the members"));
         }
         for member in &state.members {
             let trusted =

@@ -276,7 +276,7 @@ impl Device {
             let fetch = Fetch { channel, after: Seq(0), epoch, limit: 1, freshness, is_current: false };
             let floor = match self.ask(fetch).await {
                 Ok(answer) => answer.map_or_else(|reset| reset.floor, |_| Seq(0)),
-                Err(Error::Refused(Code::NOT_FOUND)) => Seq(u64::MAX),
+                Err(Error::Refused(Code::NOT_FOUND, _)) => Seq(u64::MAX),
                 Err(error) => return Err(error),
             };
             self.erase(channel, floor)?;

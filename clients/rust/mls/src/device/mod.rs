@@ -32,7 +32,7 @@ use mls_rs::crypto::HpkeSecretKey;
 use mls_rs::mls_rs_codec::{self, MlsDecode, MlsEncode, MlsSize};
 use mls_rs_core::key_package::KeyPackageData;
 use throng_wire::frame::{Ask, DeviceList, Devices, Enroll, Expected, KeyPackage};
-use throng_wire::{ChannelId, Code, UserId};
+use throng_wire::{Cause, ChannelId, Code, UserId};
 
 use crate::device::archive::{ArchiveKey, Shares};
 use crate::device::chat::Chat;
@@ -170,7 +170,7 @@ impl Device {
         let replaces = replaces
             || self.keys.iter().any(|(own, mls)| own.is_unseen && listed == mls.certificate.user_key[..]);
         if !replaces && !listed.is_empty() {
-            return Err(Error::Refused(Code::CONFLICT));
+            return Err(Cause::OtherUserKey.into());
         }
         self.drain().await?;
         let key = RecoveryKey(*self.host.random().first_chunk().expect("32 bytes hold 16"));
@@ -221,7 +221,7 @@ impl Device {
     async fn enroll_as(&mut self, keys: (Own, Mls), replaces: bool) -> Result<(), Error> {
         let before = self.keys.replace(keys);
         let result = self.enroll(replaces).await;
-        if before.is_some() && matches!(result, Err(Error::Refused(Code::FORBIDDEN | Code::CONFLICT))) {
+        if before.is_some() && matches!(result, Err(Error::Refused(Code::FORBIDDEN | Code::CONFLICT, _))) {
             self.keys = before;
             self.save_own(Changes::new())?;
         }
@@ -325,7 +325,7 @@ impl Device {
 
     pub(crate) async fn ask<R: Ask>(&self, request: R) -> Result<R::Answer, Error> {
         self.requests.fetch_add(1, Ordering::Relaxed);
-        R::Answer::take(self.host.ask(request.into()).await?).ok_or(Error::Refused(Code::PROTOCOL))
+        R::Answer::take(self.host.ask(request.into()).await?).ok_or_else(|| Error::lie("a request"))
     }
 
     /// Reads a row. One that is damaged counts as missing.

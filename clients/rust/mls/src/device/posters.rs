@@ -35,7 +35,7 @@ impl Device {
         let asked =
             Members { channel: chat.id, after, limit: MEMBERS_PAGE_MAX as u16, list: MemberList::All };
         let page = match self.ask(asked).await {
-            Err(Error::Refused(Code::NOT_FOUND)) => return Ok(find(&known)),
+            Err(Error::Refused(Code::NOT_FOUND, _)) => return Ok(find(&known)),
             page => page?.members,
         };
         known.retain(|(number, _)| page.iter().all(|it| it.member.0 != *number));

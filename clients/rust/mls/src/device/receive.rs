@@ -5,7 +5,7 @@ use mls_rs::error::MlsError;
 use mls_rs::group::{CommitEffect, ReceivedMessage};
 use throng_wire::frame::{CommitSummary, Consent, Keys, ReadCommit, ResetChannel, Sync};
 use throng_wire::limits::{COMMIT_PIECE_MAX, COMMIT_PIECES_MAX, PAGE_EVENTS_MAX, SYNC_ENTRIES_MAX};
-use throng_wire::{ChannelId, Code, Epoch, Event, EventKind, Seq, UserId, UserSeq, mls, varint};
+use throng_wire::{Cause, ChannelId, Code, Epoch, Event, EventKind, Seq, UserId, UserSeq, mls, varint};
 
 use crate::device::chat::{Absence, Chat, UNKNOWN_HISTORY};
 use crate::device::history::{HISTORY, MISSED, Plaintext, Record, Unreadable, prefix};
@@ -30,7 +30,7 @@ fn leads_to(commit: &[u8], group: &Group) -> Result<bool, MlsError> {
 }
 
 fn unless_refused(result: Result<(), Error>) -> Result<(), Error> {
-    result.or_else(|error| if matches!(error, Error::Refused(_)) { Ok(()) } else { Err(error) })
+    result.or_else(|error| if matches!(error, Error::Refused(..)) { Ok(()) } else { Err(error) })
 }
 
 impl Device {
@@ -56,7 +56,7 @@ impl Device {
                     chat.progress.relays.held_for = Some(user.0);
                     false
                 }
-                Err(Error::Refused(_)) => false,
+                Err(Error::Refused(..)) => false,
                 Err(error) => return Err(error),
             };
             unless_refused(self.relay(&mut chat, is_checked).await)?;
@@ -132,7 +132,7 @@ impl Device {
             };
             for event in &page.events {
                 if event.seq.0 != chat.progress.cursor + 1 {
-                    return Err(Error::Refused(Code::PROTOCOL));
+                    return Err(Error::lie("the history"));
                 }
                 self.handle(chat, event).await?;
                 chat.progress.cursor = event.seq.0;
@@ -169,13 +169,13 @@ impl Device {
         }
         let floor = floor.0.saturating_sub(1);
         if floor > head.0 {
-            return Err(Error::Refused(Code::NOT_FOUND)); // retention has passed all that a former member may read
+            return Err(Cause::NotMember.into()); // retention has passed all that a former member may read
         }
         chat.progress.is_due |= floor > chat.progress.cursor;
         chat.progress.cursor = chat.progress.cursor.max(floor);
         chat.progress.history = epoch.0;
         match before == (chat.progress.cursor, chat.progress.history) {
-            true => Err(Error::Refused(Code::PROTOCOL)),
+            true => Err(Error::lie("the history")),
             false => Ok(()),
         }
     }
@@ -301,10 +301,10 @@ impl Device {
                     }
                     self.next_commit(chat).await?
                 }
-                Err(Error::Refused(Code::NO_TARGET)) => {
+                Err(Error::Refused(Code::NO_TARGET, _)) => {
                     let oldest = self.ask(Keys { channel: chat.id, key: 0 }).await?.oldest;
                     if oldest <= read.key_epoch {
-                        return Err(Error::Refused(Code::NO_TARGET));
+                        return Err(Cause::NoCommit.into());
                     }
                     chat.leave(Absence::Lost);
                     oldest

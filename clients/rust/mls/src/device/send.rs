@@ -2,7 +2,7 @@
 
 use throng_wire::attributes::{FILES, MENTIONS, SILENT, TARGET, THREAD};
 use throng_wire::limits::ENCRYPTED_MEMBERS_MAX;
-use throng_wire::{Action, Attributes, ChannelId, Code, Content, EventKind, Seq, ServerTs, UserId};
+use throng_wire::{Action, Attributes, Cause, ChannelId, Code, Content, EventKind, Seq, ServerTs, UserId};
 
 use crate::device::Device;
 use crate::device::chat::Chat;
@@ -16,19 +16,19 @@ impl Device {
     /// # Errors
     /// [`Error::KeyChanged`], [`Error::NoDevice`], [`Error::NoKey`] and [`Error::Locked`] if nothing was sent; otherwise see [`Error`].
     pub async fn send(&mut self, channel: ChannelId, content: Content) -> Result<(Seq, ServerTs), Error> {
-        Action::read(content.kind, content.attributes.as_ref(), &content.body)
-            .map_err(|cause| Error::Refused(cause.code()))?;
-        if !channel.is_encrypted()
-            || content.attributes.as_ref().files().iter().any(|file| file.key.is_none())
-        {
-            return Err(Error::Refused(Code::UNSUPPORTED));
+        Action::read(content.kind, content.attributes.as_ref(), &content.body)?;
+        if !channel.is_encrypted() {
+            return Err(Cause::NotEncrypted.into());
+        }
+        if content.attributes.as_ref().files().iter().any(|file| file.key.is_none()) {
+            return Err(Cause::Plaintext.into());
         }
         if matches!(content.kind, EventKind::DELETE | EventKind::PIN) {
             return self.host.publish(channel, content).await;
         }
         let mut chat = self.take_chat(channel).await?;
         let plaintext = self.plaintext(channel, &content)?;
-        let mut sent = Err(Error::Refused(Code::STALE_KEYS));
+        let mut sent = Err(Cause::StaleKeys.into());
         for _ in 0..ATTEMPTS_MAX {
             if !chat.progress.is_reviewed
                 || chat.group.is_none()
@@ -38,7 +38,7 @@ impl Device {
                 self.prepare(&mut chat, true).await?;
             }
             sent = self.attempt(&mut chat, &content, plaintext.clone()).await;
-            if !matches!(sent, Err(Error::Refused(Code::STALE_KEYS))) {
+            if !matches!(sent, Err(Error::Refused(Code::STALE_KEYS, _))) {
                 break;
             }
             chat.progress.is_reviewed = false;
@@ -66,10 +66,9 @@ impl Device {
         let Some(target) = own.target().filter(|_| content.kind == EventKind::EDIT) else {
             return Ok(Plaintext::of(content));
         };
-        let before =
-            self.message(channel, target)?.map_err(|_| Error::Refused(Code::NO_TARGET))?.content.attributes;
+        let before = self.message(channel, target)?.map_err(|_| Cause::NoMessage)?.content.attributes;
         let kept = before.as_ref().iter().filter(|(id, _)| own.get(*id).is_none());
-        let attributes = Attributes::new(own.iter().chain(kept)).map_err(|_| Error::Refused(Code::LIMIT))?;
+        let attributes = Attributes::new(own.iter().chain(kept)).map_err(|_| Cause::Attributes)?;
         Ok(Plaintext::of(&Content { attributes, ..content.clone() }))
     }
 
@@ -80,7 +79,7 @@ impl Device {
         mut plaintext: Plaintext,
     ) -> Result<(Seq, ServerTs), Error> {
         let envelope = self.seal(chat, &mut plaintext)?;
-        let group = chat.group.as_mut().ok_or(Error::Refused(Code::STALE_KEYS))?;
+        let group = chat.group.as_mut().ok_or(Cause::StaleKeys)?;
         let body = group.encrypt_application_message(&plaintext.key, envelope)?.to_bytes()?;
         let unconfirmed = &mut chat.progress.unconfirmed;
         unconfirmed.drain(..unconfirmed.len().saturating_sub(UNCONFIRMED_MAX - 1));
@@ -97,7 +96,7 @@ impl Device {
                 self.pull_lines(chat, seq.0)?;
             }
         }
-        if matches!(sent, Ok(_) | Err(Error::Refused(Code::STALE_KEYS))) {
+        if matches!(sent, Ok(_) | Err(Error::Refused(Code::STALE_KEYS, _))) {
             chat.progress.unconfirmed.pop();
         }
         sent

@@ -113,7 +113,7 @@ impl Device {
         let channel = self.ask(Open { peer, is_encrypted: true }).await?.channel;
         match self.peer(channel).await? == Some(peer) {
             true => Ok(channel),
-            false => Err(Error::Refused(Code::PROTOCOL)),
+            false => Err(Error::lie("the id of the chat")),
         }
     }
 
@@ -134,7 +134,8 @@ impl Device {
         let fits = |peer: &UserId| {
             ChannelId::direct_in(Tenant(state.tenant), self.user, *peer).encrypted() == channel
         };
-        let peer = state.members.iter().map(|it| it.user).find(fits).ok_or(Error::Refused(Code::PROTOCOL))?;
+        let peer =
+            state.members.iter().map(|it| it.user).find(fits).ok_or_else(|| Error::lie("the members"))?;
         self.vault.write([(key, Some(peer.0.to_vec()))].into())?;
         Ok(Some(peer))
     }
@@ -236,7 +237,10 @@ impl Device {
     /// [`Error::Refused`] with [`Code::NOT_FOUND`] if the other user has no key.
     pub async fn code(&mut self, user: UserId) -> Result<String, Error> {
         let listed = self.ask(Devices { user }).await?.user_key;
-        let trust = self.note_key(user, &listed)?.ok_or(Error::Refused(Code::NOT_FOUND))?;
+        let missing = || {
+            Error::Refused(Code::NOT_FOUND, "This user has no key yet. Ask them to set up encryption.".into())
+        };
+        let trust = self.note_key(user, &listed)?.ok_or_else(missing)?;
         self.code_of(user, trust.offered.unwrap_or(trust.key))
     }
 

@@ -260,8 +260,8 @@ fn message_of(body: &[u8]) -> Result<(String, Vec<Mention>), Problem> {
         let encoded = || Some(form_urlencoded::parse(body).find(|(name, _)| name == "payload")?.1);
         field.map(|field| String::from_utf8_lossy(field.value)).or_else(encoded)
     };
-    let payload =
-        throng_wire_json::parse(&String::from_utf8_lossy(body)).or_else(|error| throng_wire_json::parse(&in_form().ok_or(error)?));
+    let payload = throng_wire_json::parse(&String::from_utf8_lossy(body))
+        .or_else(|error| throng_wire_json::parse(&in_form().ok_or(error)?));
     let malformed = |error| format!("Send JSON, or a form with JSON in the field payload: {error}.");
     let payload = payload.map_err(|error| Problem::new(Code::PROTOCOL, malformed(error)))?;
     let empty =

@@ -138,8 +138,8 @@ impl World {
         let (call, result) = match event {
             ClientEvent::Answered { request, result } => {
                 let failed = |error| {
-                    if let RequestError::Refused(code) = error {
-                        Error::Refused(code)
+                    if let RequestError::Refused(code, detail) = error {
+                        Error::Refused(code, detail)
                     } else {
                         Error::Unavailable
                     }
@@ -149,8 +149,8 @@ impl World {
             ClientEvent::Acked { client_msg_id, seq, ts, .. } => {
                 (holder.sends.remove(client_msg_id), Ok(Reply::Ack(*seq, *ts)))
             }
-            ClientEvent::SendFailed { client_msg_id, code, .. } => {
-                (holder.sends.remove(client_msg_id), Err(Error::Refused(*code)))
+            ClientEvent::SendFailed { client_msg_id, code, detail, .. } => {
+                (holder.sends.remove(client_msg_id), Err(Error::Refused(*code, detail.clone())))
             }
             ClientEvent::TokenExpiring { .. }
             | ClientEvent::TokenRefused { .. }

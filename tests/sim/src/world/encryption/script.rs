@@ -188,7 +188,7 @@ impl Script {
             (30, _) => {
                 let result = self.device.archive().await;
                 // A logout or an ENROLL of the lost vault may have arrived late.
-                if !matches!(result, Err(Error::Refused(Code::FORBIDDEN))) {
+                if !matches!(result, Err(Error::Refused(Code::FORBIDDEN, _))) {
                     self.note("archives", result).await;
                 }
             }
@@ -287,9 +287,9 @@ impl Script {
         self.port.set_state(format!("{:?} {what}: {:?}", self.role, result.as_ref().err()));
         match result {
             Ok(value) => return Some(value),
-            Err(Error::Refused(Code::NOT_FOUND)) if self.user == user(GUEST) => {}
+            Err(Error::Refused(Code::NOT_FOUND, _)) if self.user == user(GUEST) => {}
             Err(Error::Unavailable | Error::Locked | Error::KeyChanged(_)) => {}
-            Err(Error::Refused(Code::NO_TARGET | Code::UNKNOWN_OUTCOME | Code::CONFLICT)) => {}
+            Err(Error::Refused(Code::NO_TARGET | Code::UNKNOWN_OUTCOME | Code::CONFLICT, _)) => {}
             Err(_) => ledger.violations.push(format!("MLS: {}", self.port.state())),
         }
         None
