@@ -103,6 +103,7 @@ fn the_rust_sdk_passes_on_cause_and_remedy() {
         let ban = Measure::Ban(ServerTs::MAX);
         [
             (client.publish(unknown, "hello").await.err(), Cause::NotMember),
+            (client.publish(group, vec![0; 100_000]).await.err(), Cause::BodyTooLarge),
             (client.subscribe(unknown, Start::Head).await.err(), Cause::NotMember),
             (client.publish(group.encrypted(), "hello").await.err(), Cause::Plaintext),
             (client.edit(group, Seq(99), "hello").await.err(), Cause::NoMessage),

@@ -106,16 +106,19 @@ impl Client {
         }
     }
 
-    /// Removes a send from the outbox. Returns false if it was not there.
+    /// Removes a send that the server has answered. Returns false if it was not in the outbox.
     fn finish_send(&mut self, now: Instant, channel: ChannelId, id: ClientMsgId) -> bool {
-        let finished = self.channels.with_outbox(channel, |outbox| outbox.finish(id));
-        let Some((bytes, position)) = finished.flatten() else { return false };
-        self.terms.uplink.arrived(now, position);
+        self.remove_send(channel, id).map(|position| self.terms.uplink.arrived(now, position)).is_some()
+    }
+
+    /// Removes a send from the outbox, and returns its end in the byte stream.
+    pub(super) fn remove_send(&mut self, channel: ChannelId, id: ClientMsgId) -> Option<u64> {
+        let (bytes, position) = self.channels.with_outbox(channel, |outbox| outbox.finish(id))??;
         self.sends -= 1;
         self.send_bytes -= bytes;
         self.channels.mark_sends(channel);
         self.channels.tidy(channel);
-        true
+        Some(position)
     }
 
     fn refused(&mut self, now: Instant, error: &ErrorFrame<'_>) {

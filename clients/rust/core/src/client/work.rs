@@ -4,11 +4,11 @@ use core::time::Duration;
 use throng_base::Instant;
 use throng_wire::frame::{Fetch, Frame, Freshness, Op, Pong, Publish, Read, Subscribe, Sync, Unsubscribe};
 use throng_wire::limits::SYNC_ENTRIES_MAX;
-use throng_wire::{Attempt, ChannelId, ClientMsgId, Content};
+use throng_wire::{Attempt, Cause, ChannelId, ClientMsgId, Content};
 
 use super::Client;
 use crate::codec::Codec;
-use crate::event::Output;
+use crate::event::{ClientEvent, Output};
 use crate::feed::{HeldMax, Standing};
 use crate::limits::{OPEN_KEPT_FOR_SENDS, OUTGOING_MAX};
 use crate::requests::Owner;
@@ -172,7 +172,13 @@ impl Client {
                 Some((send, outbox.attempt(send, in_order), content))
             });
             let Some((send, attempt, content)) = next.flatten() else { break };
-            self.transmit_publish(id, send, attempt, &content);
+            if content.body.len() <= self.body_max() {
+                self.transmit_publish(id, send, attempt, &content);
+            } else if self.remove_send(id, send).is_some() {
+                // A frame above the limit would end the client, and a stored outbox would send it again at each start.
+                let (code, detail) = (Cause::BodyTooLarge.code(), Cause::BodyTooLarge.sentence().into());
+                self.emit(ClientEvent::SendFailed { channel: id, client_msg_id: send, code, detail });
+            }
         }
         let Some(channel) = self.channels.get(id) else { return };
         let more = channel.outbox().has_work(window, now);
