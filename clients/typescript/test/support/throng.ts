@@ -99,6 +99,10 @@ export class Throng {
     return this.#issue("--user", user, "--device", device.toString(16).padStart(16, "0"), "--ttl", `${seconds}`);
   }
 
+  serviceToken(): string {
+    return this.#issue("--service", "shop");
+  }
+
   /**
    * Asks for a permit to replace a user's key, as a backend that has checked the user so many seconds ago. Returns the
    * status.
@@ -115,7 +119,7 @@ export class Throng {
       device: device.toString(16).padStart(16, "0"),
       authenticated: Date.now() - ago * 1_000,
     };
-    const { access_token } = await (await post("/v1/service/tokens", this.#issue("--service", "shop"), claims)).json();
+    const { access_token } = await (await post("/v1/service/tokens", this.serviceToken(), claims)).json();
     return (await post("/v1/me/key-permit", access_token, {})).status;
   }
 
