@@ -79,6 +79,19 @@ async function stage(...runs: number[]) {
   return { server, direct, alice, channel, cost };
 }
 
+test("the followed threads show why they cannot be loaded, until they can", async () => {
+  const refusal = { code: "forbidden", rule: "give up" };
+  let answer = (): Promise<never> => Promise.reject(refusal);
+  const threads = followedThreads(start(new FakeServer(), "alice"), { request: () => answer() });
+  let shown: unknown;
+  const end = threads.subscribe(() => (shown = threads.error));
+  await until(() => shown === refusal);
+  answer = async () => ({ threads: [] }) as never;
+  await threads.refresh();
+  assert.deepEqual([shown, threads.snapshot], [undefined, []]);
+  end();
+});
+
 test("a window crosses 20,000 replies in a few requests, in both directions", async () => {
   const { direct, alice, channel, cost } = await stage(2, 20_000, 1, 20_000);
   const messages = ({ snapshot }: ReturnType<typeof timelineWindow>) =>

@@ -36,7 +36,7 @@ export { FirstProfile } from "../settings/first-profile.tsx";
 export { KeyList } from "../settings/key-list.tsx";
 export { LogOut } from "../settings/log-out.tsx";
 export { Settings } from "../settings/settings.tsx";
-export { NewReplies, RepliesNotice, Thread, Threads } from "../threads/index.ts";
+export { DraftNotice, NewReplies, RepliesNotice, Thread, Threads } from "../threads/index.ts";
 export { Art } from "../ui/art.tsx";
 export { NewVersion } from "./new-version.tsx";
 

@@ -35,8 +35,15 @@ export const hrefOf = {
 
 export const route = new Value<Route>(parse());
 
-/** Whether a photo, a video or a call covers the whole window. */
-export const isViewing = new Value(false);
+/** How many things cover the whole window: a photo, a call, or a dialog on a phone. */
+export const covers = new Value(0);
+
+/** Keeps the chat from being marked as read, until the result is called. */
+export function cover(): () => void {
+  covers.set(covers.snapshot + 1);
+  return () => covers.set(covers.snapshot - 1);
+}
+
 const update = () => {
   const next = parse();
   if (JSON.stringify(next) !== JSON.stringify(route.snapshot)) route.set(next);

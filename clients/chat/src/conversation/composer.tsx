@@ -85,6 +85,13 @@ export function Composer(props: ComposerProps) {
       props.onSendFiles?.();
     },
   });
+  /** An edit that has changed something is given up only on purpose. */
+  const holdsEdit = () => {
+    const isChanged = !!edited && field.current?.value !== edited.text;
+    if (isChanged) complaint.set("Save or cancel your edit first.");
+    field.current?.focus();
+    return isChanged;
+  };
   useImperativeHandle(handle, () => ({
     focus: () => field.current?.focus(),
     insert: (text, attached) => {
@@ -94,15 +101,15 @@ export function Composer(props: ComposerProps) {
       field.current?.focus();
     },
     reply: (message) => {
+      if (holdsEdit()) return;
       if (isEditing) leave();
       quotes.put(channel, `${message.seq} ${message.sender ?? ""}`);
-      field.current?.focus();
     },
     edit: (message) => {
+      if (holdsEdit()) return;
       setEdited(message);
       edits.delete(channel);
       show(message.text);
-      field.current?.focus();
     },
   }));
   useLayoutEffect(() => {

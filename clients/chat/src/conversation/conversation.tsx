@@ -191,6 +191,7 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
               )
             )}
             {more && info.unreadReplies > 0 && <more.RepliesNotice open={thread} />}
+            {more && <more.DraftNotice open={thread} />}
             <Typing users={timeline.typing} />
             {more && hasWritten && info.peer !== me && <more.NotifyOffer />}
             {more && info.peer && <more.BlockNotice user={info.peer} />}

@@ -2,7 +2,7 @@
 
 import type { Attachment } from "@throng/client";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { isViewing } from "../base/route.ts";
+import { cover } from "../base/route.ts";
 import { kindOf } from "../model/files.ts";
 import { Icon } from "../ui/icons.tsx";
 import { useBack } from "../ui/use-back.ts";
@@ -25,8 +25,7 @@ export function Viewer({ files, first, locate, onClose }: ViewerProps) {
   useEffect(() => {
     dialog.current?.showModal();
     // New messages stay unread meanwhile, so the chat does not scroll on and drop the row that has this viewer.
-    isViewing.set(true);
-    return () => isViewing.set(false);
+    return cover();
   }, []);
   const file = files[at] ?? first;
   const { name = kindOf(file) === "video" ? "Video" : "Photo", size } = file;

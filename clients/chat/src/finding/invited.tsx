@@ -55,12 +55,15 @@ export function InvitedBy({ accounts }: { accounts: Accounts }) {
   useEffect(() => {
     if (invitation?.admits && !accounts.all.length && offered !== code) replace(hrefOf.welcome((offered = code)));
   }, [invitation]);
+  if (!code) return null;
+  // The form below stays hidden meanwhile, because the answer may replace it with another.
+  if (!invitation && !problem) return <h1 class="awaited">Opening the invitation…</h1>;
   if (!invitation)
-    return problem ? (
+    return (
       <div class="card">
         <Problem>{problem}</Problem>
       </div>
-    ) : null;
+    );
   const { group, inviter } = invitation;
   return (
     <div class="card">

@@ -78,11 +78,11 @@ export function initial(name: string): string {
 }
 
 /**
- * Marks that are no emphasis: a product such as 2*3 or a*b, a wildcard in a path, in COUNT(*) or in a regular expression,
+ * Marks that are no emphasis: a product such as 2*3 or x**2, a wildcard in a path, in SQL or in a regular expression,
  * and names of Python in a path or a call, such as `__init__.py` and `self.__dict__`.
  */
 export const NO_EMPHASIS =
-  /(?<=\d)\*+(?=\d)|(?<=[A-Za-z\d])\*(?=[A-Za-z\d])|(?<=\/)\*\*?|\*\*?(?=\/\*)|(?<=\w)\*(?=\/)|(?<=\()\*(?=\))|(?<=\.)\*(?=\w)|(?<=\w[./])__\w{1,40}__|__\w{1,40}__(?=\.\w|[(/])/g;
+  /(?<=\d)\*+(?=\d)|(?<=[A-Za-z)])\*\*(?=\d)|(?<=\w\.)(?<!(?<![\w.*])\*+[^*]*)\*(?=,)|(?<=[A-Za-z\d])\*(?=[A-Za-z\d])|(?<=\/)\*\*?|\*\*?(?=\/\*)|(?<=\w)\*(?=\/)|(?<=\()\*(?=\))|(?<=\.)\*(?=\w)|(?<=\w[./])__\w{1,40}__|__\w{1,40}__(?=\.\w|[(/])/g;
 
 /** The characters of a message that a preview is made of. This also bounds the time of the patterns below. */
 const PREVIEW_CHARS = 400;

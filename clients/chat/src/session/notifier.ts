@@ -7,7 +7,7 @@ import type { ChannelId } from "@throng/client";
 import { subscribe, unsubscribe } from "@throng/client/push";
 import { shareLogin, unshareLogin } from "@throng/client/worker";
 import type { Asked, Opened } from "../base/push-messages.ts";
-import { go, hrefOf, isViewing, route } from "../base/route.ts";
+import { covers, go, hrefOf, route } from "../base/route.ts";
 import { SERVER } from "../base/server.ts";
 import { read, write } from "../base/storage.ts";
 import { Value } from "../base/value.ts";
@@ -137,6 +137,7 @@ export class Notifier extends Value<Notifying> {
     const cause = await findCause(this.#session, view.snapshot, notified()).catch(() => unknown);
     if (!cause || cause.seq <= notified() || !isDue()) return;
     this.#notified.set(id, cause.seq);
+    if (isSeen(id, cause.message?.thread)) return;
     await this.#shown.show(view.snapshot, cause.message);
   }
 
@@ -158,9 +159,14 @@ export function notifierOf(session: Session): Notifier {
   return notifier;
 }
 
-/** Whether the reader looks at a chat, and no call or picture covers it. */
-function isSeen(channel: ChannelId): boolean {
+/** Whether the reader looks at a chat, or at one of its threads, and nothing covers it. */
+function isSeen(channel: ChannelId, thread?: number): boolean {
   const place = route.snapshot;
-  const isInFront = document.visibilityState === "visible" && document.hasFocus() && !isViewing.snapshot;
-  return isInFront && place.page === "chat" && place.id === channel;
+  const isInFront = document.visibilityState === "visible" && document.hasFocus() && !covers.snapshot;
+  if (!isInFront || place.page !== "chat" || place.id !== channel) return false;
+  // In a narrow window, a panel takes the place of the chat.
+  return (
+    !document.querySelector("main.panel") ||
+    (!!thread && thread === place.thread && !!document.querySelector(".thread"))
+  );
 }

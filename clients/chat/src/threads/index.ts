@@ -3,7 +3,7 @@
 import styles from "./threads.css" with { type: "text" };
 
 export { Threads } from "./list.tsx";
-export { NewReplies, RepliesNotice } from "./news.tsx";
+export { DraftNotice, NewReplies, RepliesNotice } from "./news.tsx";
 export { Thread } from "./thread.tsx";
 
 const sheet = new CSSStyleSheet();

@@ -58,3 +58,17 @@ export function RepliesNotice({ open }: { open: number | undefined }) {
     </button>
   );
 }
+
+/** Leads to a reply that was begun and not sent. The list of chats shows it as the chat's draft. */
+export function DraftNotice({ open }: { open: number | undefined }) {
+  const { channel, openThread } = useChat();
+  const places = [...useView(useSession().drafts).keys()].filter((place) => place.startsWith(`${channel.id}/`));
+  const first = places.map((place) => Number(place.split("/")[1])).findLast((first) => first !== open);
+  if (!first) return null;
+  return (
+    <button type="button" class="btn sm replies-notice" onClick={() => openThread(first)}>
+      <Icon name="thread" />
+      Your draft in a thread
+    </button>
+  );
+}

@@ -2,7 +2,7 @@
 
 import type { Timeline } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
-import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useEffect, useMemo, useRef } from "preact/hooks";
 import { gist } from "../base/gist.ts";
 import { Composer, type ComposerHandle } from "../conversation/composer.tsx";
 import { History } from "../conversation/history.tsx";
@@ -43,7 +43,10 @@ export function Thread({ first, seq, people, silence, problem, onEdit, onClose, 
   } = place;
   const composer = useRef<ComposerHandle>(null);
   const chat = useThreadChat(first, place, composer);
-  const [alsoInChat, setAlsoInChat] = useState(false);
+  // It belongs to the draft, like its quote.
+  const choice = `${channel.id}/${first}/also`;
+  const alsoInChat = useView(session.quotes).has(choice);
+  const setAlsoInChat = (isOn: boolean) => session.quotes.put(choice, isOn ? "on" : "");
   const isNarrow = useNarrow();
   useFocus(first, composer, !seq);
 
@@ -69,9 +72,11 @@ export function Thread({ first, seq, people, silence, problem, onEdit, onClose, 
     : isGone
       ? "This thread’s first message is gone."
       : silence;
+  const news = isNarrow && info.unread ? `${plural(info.unread, "new message")} in ` : "";
+  const subtitle = news + session.title(info);
   return (
     <ChatContext.Provider value={chat}>
-      <Panel label="Thread" title="Thread" subtitle={session.title(info)} tools={tools} onClose={onClose}>
+      <Panel label="Thread" title="Thread" subtitle={subtitle} tools={tools} onClose={onClose}>
         <LiveLinks.Provider value={!info.isRequest}>
           <Replies place={place} composer={composer} />
         </LiveLinks.Provider>

@@ -1,5 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useId, useRef } from "preact/hooks";
+import { cover } from "../base/route.ts";
+import { useNarrow } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
 
 interface DialogProps {
@@ -13,6 +15,8 @@ export function Dialog({ title, onClose, children }: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const id = useId();
   useEffect(() => dialog.current?.showModal(), []);
+  const isNarrow = useNarrow();
+  useEffect(() => (isNarrow ? cover() : undefined), [isNarrow]);
   return (
     <dialog ref={dialog} aria-labelledby={id} onClose={onClose}>
       <header>

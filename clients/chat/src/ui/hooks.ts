@@ -1,7 +1,7 @@
 import type { UserId, View } from "@throng/client";
 import { createContext } from "preact";
 import { useContext, useEffect, useLayoutEffect, useReducer, useState } from "preact/hooks";
-import { isViewing } from "../base/route.ts";
+import { covers } from "../base/route.ts";
 import { untilTomorrow } from "../model/time.ts";
 import type { Session } from "../session/session.ts";
 
@@ -83,5 +83,5 @@ export function useAttention(): boolean {
       for (const event of events) removeEventListener(event, update, true);
     };
   }, []);
-  return !useView(isViewing) && watched;
+  return !useView(covers) && watched;
 }

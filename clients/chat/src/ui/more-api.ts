@@ -90,6 +90,7 @@ export interface More {
 
   // threads/
   readonly NewReplies: Part<{ first: number }>;
+  readonly DraftNotice: Part<{ open: number | undefined }>;
   readonly RepliesNotice: Part<{ open: number | undefined }>;
   readonly Thread: Part<ThreadProps>;
   readonly Threads: Part;

@@ -8,7 +8,7 @@ import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { skip, Throng } from "../../../typescript/test/support/throng.ts";
 import { untilIs } from "../../../typescript/test/support/until.ts";
 import { closeWindows, hasValue, inspect, launch, openWindow } from "../support/browser.ts";
-import { choose, click, field, logIn, message, PASSWORD, row } from "../support/people.ts";
+import { choose, click, field, logIn, message, PASSWORD, press, row, say } from "../support/people.ts";
 
 const LONG_NAME = "Maximiliane Freifrau von und zu Hohenlohe-Waldenburg-Schillings";
 const LONG_TEXT = "We moved the release to Friday because the payment provider has not confirmed the keys. ".repeat(4);
@@ -189,3 +189,31 @@ scenario("a name that a message cannot mention is never dropped without a word",
   await owner.request("PATCH", path, { post: "admin" });
   await hasValue(page.getByLabel("Your draft"), "one more thing");
 });
+
+scenario(
+  "a reply does not discard an edit, and the draft of a thread is found and keeps its choice",
+  skip,
+  async () => {
+    const { seq, stored } = await group(["pam", "quin", "rob"]);
+    const page = await open("quin");
+    await say(page, "a first try");
+    await stored("a first try");
+    await choose(page, "a first try", "Edit");
+    const edit = page.getByRole("textbox", { name: "Edit your message" });
+    await edit.fill("a second try");
+    await press(page.getByRole("log").getByRole("listitem").filter({ hasText: "We moved" }), "Reply");
+    await page.getByText("Save or cancel your edit first.").first().waitFor();
+    await hasValue(edit, "a second try");
+    await edit.press("Enter");
+
+    await page.evaluate((seq) => void (location.hash += `/thread/${seq}`), seq);
+    const thread = page.getByRole("complementary", { name: "Thread" });
+    await thread.getByRole("textbox").fill("half a thought");
+    await thread.getByLabel("Also send to the chat").check();
+    await click(page, "Close");
+    await page.reload();
+    await click(page, "Your draft in a thread");
+    await hasValue(thread.getByRole("textbox"), "half a thought");
+    assert.ok(await thread.getByLabel("Also send to the chat").isChecked());
+  },
+);

@@ -61,6 +61,7 @@ scenario(
     await editRejected(one, two);
     await shareAcrossReload(one, two);
     await sendOnceAcrossReload(one, two);
+    await sendForClosedTab(one, two);
     await two.setViewportSize({ width: 390, height: 844 });
     await inspect(two, "files-phone");
     await logOutWithFile(one);
@@ -334,6 +335,22 @@ async function sendOnceAcrossReload(one: Page, two: Page): Promise<void> {
   await say(one, "that was all");
   await message(two, "that was all").waitFor();
   assert.equal(await one.getByRole("log").getByText("notes.txt").count(), 1);
+}
+
+async function sendForClosedTab(one: Page, two: Page): Promise<void> {
+  const tab = await one.context().newPage();
+  await tab.route("**/v1/channels/*/{files,uploads}*", () => {}); // its upload never ends
+  await tab.goto(one.url());
+  const file = { name: "report.txt", mimeType: "text/plain", buffer: Buffer.from("1") };
+  await tab.locator("input[type=file]").setInputFiles(file);
+  await tab.getByRole("button", { name: "Cancel report.txt" }).waitFor();
+  await field(tab).fill("from the other tab");
+  await field(tab).press("Enter");
+  await tab.getByText("Sent after the upload: from the other tab").waitFor();
+  await untilIs(() => tab.evaluate(() => dispatchEvent(new Event("beforeunload", { cancelable: true }))), Boolean);
+  await tab.close();
+  await message(two, "from the other tab").waitFor();
+  await two.getByRole("button", { name: "Download report.txt" }).waitFor();
 }
 
 async function logOutWithFile(page: Page): Promise<void> {

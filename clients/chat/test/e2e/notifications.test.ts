@@ -13,7 +13,19 @@ import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
 import { type Push, tagOf } from "../../src/base/push-messages.ts";
 import { closeWindows, inspect, launchComplete, openWindow } from "../support/browser.ts";
-import { click, field, fresh, logIn, message, PASSWORD, row, say, signUp, startChat } from "../support/people.ts";
+import {
+  choose,
+  click,
+  field,
+  fresh,
+  logIn,
+  message,
+  PASSWORD,
+  row,
+  say,
+  signUp,
+  startChat,
+} from "../support/people.ts";
 import { PushService } from "../support/push-service.ts";
 import { stage } from "../support/scene.ts";
 import { type Server, startServer } from "../support/server.ts";
@@ -83,6 +95,42 @@ scenario("new messages notify, unless their chat is open or they are read", fals
     () => page.title(),
     (title) => !title.startsWith("("),
   );
+});
+
+scenario("on a phone, a chat notifies while a thread, a panel or a dialog covers it", NO_NODE, async () => {
+  const page = await openWindow(browser, server.url, ALLOWED);
+  await page.addInitScript(() => void (PushManager.prototype.subscribe = () => Promise.reject(new Error("none"))));
+  await page.reload();
+  const accounts = new Accounts({ url: server.url });
+  await Promise.all([signUp(page, fresh("nina")), accounts.signUp(fresh("otto"), PASSWORD, "Otto")]);
+  await turnOn(page, false);
+  const members = [(await accounts.find(fresh("nina")))!.id];
+  const { id } = await accounts.request<{ id: string }>("POST", "/v1/channels", { class: "group", members });
+  const send = (text: string, thread?: number) =>
+    accounts.request<{ seq: number }>("POST", `/v1/channels/${id}/messages`, { text, thread, mentions: [2] });
+  const { seq } = await send("first");
+  await page.setViewportSize({ width: 390, height: 844 });
+  const go = (hash: string) => page.evaluate((hash) => void (location.hash = hash), `#/chat/${id}${hash}`);
+  const expect = (text: string) =>
+    untilIs(
+      () => shown(page),
+      (list) => (text ? list.join().endsWith(text) : !list.length),
+    );
+  const covers = {
+    thread: () => go(`/thread/${seq}`),
+    panel: () => page.getByRole("button", { name: /^Members/ }).click(),
+    dialog: () => choose(page, "first", "Forward"),
+  };
+  await go("");
+  for (const [name, open] of Object.entries(covers)) {
+    await expect("");
+    await open();
+    await page.getByRole("button", { name: "Close", exact: true }).waitFor();
+    await send(`behind a ${name}`);
+    await expect(`behind a ${name}`);
+    if (name === "thread") await page.getByText(/^1 new message in/).waitFor();
+    await click(page, "Close");
+  }
 });
 
 scenario("a notification follows an edit, and ends with its message, reply or group", NO_NODE, async () => {

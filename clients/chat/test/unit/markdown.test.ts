@@ -56,6 +56,8 @@ test("text without formatting is the same before and after the library has loade
     "SELECT a*b*c",
     "rm -rf /srv/*/cache/*",
     "COUNT(*), MAX(*)",
+    "SELECT users.*, orders.*, a.* FROM t",
+    "x**2 + (y - 1)**2",
     'grep ".*foo.*"',
     "src/**/*.ts and test/**/*.ts and **/*.js",
     "__init__.py, self.__dict__ and __len__()",

@@ -55,8 +55,8 @@ export interface OutboxFile extends Destination, AddOptions {
 
 /**
  * The files of this tab that are not in a message yet, the oldest first. In browsers, they and the messages that wait
- * for them survive a reload: the next outbox of the user continues those of tabs that are gone. It ends with its
- * client.
+ * for them survive a reload: the next outbox of the user continues those of tabs that are gone, and any open tab
+ * sends their messages. It ends with its client.
  */
 export interface FileOutbox extends View<readonly OutboxFile[]> {
   /**

@@ -19,6 +19,8 @@ import { sendFiles } from "./send.js";
 const WAITING_MAX = 1000;
 /** The server keeps an unsent file for a day. An older upload is repeated. */
 const RESULT_MS_MAX = 20 * 3_600_000;
+/** How often a tab looks for messages that a closed one has left. */
+const ADOPT_MS = 3000;
 
 interface Entry extends OutboxFile, Kept {
   /** Ends one attempt, and identifies it. */
@@ -33,6 +35,7 @@ export class Files extends Source<readonly Entry[]> implements FileOutbox {
   readonly #client: ClientView;
   readonly #options: FileOutboxOptions;
   readonly #saved: Saved;
+  #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(client: ClientView, options: FileOutboxOptions) {
     super([]);
@@ -45,7 +48,15 @@ export class Files extends Source<readonly Entry[]> implements FileOutbox {
       if (client.state.snapshot.status !== "online") return;
       for (const { key, error } of this.snapshot) if (error?.rule === "retry") this.restart(key);
     });
-    void this.#saved.adopt().then((found) => (this.#isClosed ? this.#close() : this.#start(found)));
+    void this.#adopt();
+  }
+
+  /** After the start, it takes only files that were sent. The others return to the tray of a tab that reloads. */
+  async #adopt(isWanted?: (kept: Kept) => boolean): Promise<void> {
+    const found = await this.#saved.adopt(isWanted);
+    if (this.#isClosed) return this.#close();
+    if (found.length) this.#start(found);
+    if (globalThis.indexedDB) this.#timer = setTimeout(() => this.#adopt(({ message }) => !!message), ADOPT_MS);
   }
 
   get #isClosed(): boolean {
@@ -211,6 +222,7 @@ export class Files extends Source<readonly Entry[]> implements FileOutbox {
 
   /** What is uploaded stays on the server, for the next outbox. */
   #close(): void {
+    clearTimeout(this.#timer);
     for (const { end } of this.snapshot) end.abort();
     this.set([]);
     this.#saved.close();

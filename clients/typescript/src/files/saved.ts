@@ -1,8 +1,8 @@
 /**
  * Keeps the files of an outbox in IndexedDB.
  *
- * A tab holds a lock for each of its files. A tab that starts takes over those whose lock is free. Without Web Locks
- * (pages without https), or if the disk is full, the files last as long as the page.
+ * A tab holds a lock for each of its files. Other tabs take over those whose lock is free. Without Web Locks (pages
+ * without https), or if the disk is full, the files last as long as the page.
  */
 
 import { settled, TABLE } from "../base/database.js";
@@ -36,7 +36,7 @@ export class Saved {
   }
 
   /** The files that no other tab has, in the order in which they were added. */
-  async adopt(): Promise<readonly Kept[]> {
+  async adopt(isWanted = (_: Kept) => true): Promise<readonly Kept[]> {
     const found: Kept[] = [];
     const takeAll = async () => {
       for (const key of (await this.#use((table) => table.getAllKeys())) as string[]) {
@@ -44,7 +44,7 @@ export class Saved {
         // Read under the lock: the other tab may have sent it since the keys were listed.
         const kept: Kept | undefined = await this.#use((table) => table.get(key));
         this.#contents.add(key);
-        if (kept) found.push({ ...kept, file: await this.#use((table) => table.get(key + CONTENT)) });
+        if (kept && isWanted(kept)) found.push({ ...kept, file: await this.#use((table) => table.get(key + CONTENT)) });
         else this.#release(key);
       }
     };

@@ -1,6 +1,6 @@
 /** The public types for threads. */
 
-import type { ChannelEvent, ChannelId, View } from "../api.js";
+import type { ChannelEvent, ChannelId, ThrongError, View } from "../api.js";
 
 export interface ThreadSnapshot {
   /** The message that the thread begins with. Undefined if there is none that the user can read. */
@@ -50,6 +50,8 @@ export interface FollowedThread {
  * are loaded again when the unread replies of a channel change, at most once a second.
  */
 export interface FollowedThreads extends View<readonly FollowedThread[] | undefined> {
+  /** Why the last load has failed. Subscribers are called when it changes. */
+  readonly error: ThrongError | undefined;
   /** Loads the list now. Rejects with a ThrongError. */
   refresh(): Promise<void>;
   /** Marks the replies through `seq` as read on all devices. It is repeated while something subscribes. */

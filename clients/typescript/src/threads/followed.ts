@@ -13,6 +13,7 @@ const pathOf = (channel: string, first: number): string =>
 
 export class Followed implements FollowedThreads {
   snapshot: readonly FollowedThread[] | undefined;
+  error: ThrongError | undefined;
   readonly #listeners = new Set<() => void>();
   #ends: (() => void)[] = [];
   #rows: readonly FollowedThread[] | undefined;
@@ -57,10 +58,12 @@ export class Followed implements FollowedThreads {
       .request<{ threads: FollowedThread[] }>("GET", "/v1/threads")
       .catch((error) => {
         if ((error as ThrongError).rule === "retry") this.#loadSoon(RETRY_MS);
+        if (asked >= this.#taken) this.#fail(error);
         throw error;
       });
     if (asked < this.#taken) return;
     [this.#taken, this.#rows] = [asked, threads];
+    this.#fail(undefined);
     for (const { channel, first, read, unread } of threads) {
       const path = pathOf(channel, first);
       if (unread && read < (this.#marks.get(path) ?? 0)) this.#sendSoon(path);
@@ -85,6 +88,12 @@ export class Followed implements FollowedThreads {
     this.#rows = this.#rows?.filter((row) => row.channel !== channel || row.first !== first);
     this.#emit();
     this.#loadSoon();
+  }
+
+  #fail(error: ThrongError | undefined): void {
+    if (error?.code === this.error?.code) return;
+    this.error = error;
+    for (const listener of [...this.#listeners]) listener();
   }
 
   #watch(): void {

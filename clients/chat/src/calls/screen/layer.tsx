@@ -2,7 +2,7 @@
 
 import type { Call, Peer } from "@throng/client/calls";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { go, hrefOf, isViewing, route } from "../../base/route.ts";
+import { cover, go, hrefOf, route } from "../../base/route.ts";
 import { isMuted } from "../../model/attention.ts";
 import { listsOf } from "../../session/lists.ts";
 import { ChatFace } from "../../ui/face.tsx";
@@ -117,10 +117,10 @@ function useCovering() {
   useLayoutEffect(() => {
     const before = document.activeElement as HTMLElement | null;
     for (const dialog of document.querySelectorAll("dialog")) dialog.close();
-    isViewing.set(true);
+    const uncover = cover();
     screen.current?.focus();
     return () => {
-      isViewing.set(false);
+      uncover();
       setTimeout(() => document.activeElement === document.body && before?.focus());
     };
   }, []);
