@@ -7,6 +7,7 @@ import { type Mentionable, mentioned } from "../model/mentions.ts";
 import { complain, complaint } from "../ui/complaint.tsx";
 import { EmojiButton } from "../ui/emoji.tsx";
 import { useMedia, useSession, useView } from "../ui/hooks.ts";
+import { Kept } from "./kept.tsx";
 import { Topic } from "./topic.tsx";
 import { whyUnreached } from "./unreached.ts";
 import { useCompletion } from "./use-completion.tsx";
@@ -142,8 +143,7 @@ export function Composer(props: ComposerProps) {
     const text = typed.trim().includes("\n") ? typed.replace(/^\s*\n/, "") : typed.trim();
     field.current?.focus();
     const giveBack = () => drafts.put(channel, `${text}\n${drafts.of(channel)}`.trim());
-    const warning = whyUnreached(session, channel, text, people);
-    if (warning) complaint.set(warning);
+    void whyUnreached(session, channel, text, people, edited?.text).then((why) => why && complaint.set(why));
     if (files.send(text, mentioned(text, people, quoted?.sender))) return write("");
     if (!text && !(edited && filesOf(edited).length)) return; // files need no caption
     if (edited) {
@@ -188,7 +188,7 @@ export function Composer(props: ComposerProps) {
       <div class="composer">
         {children}
         <p class="soft">{silence}</p>
-        {drafts.of(channel) && <textarea class="kept" readOnly aria-label="Your draft" value={drafts.of(channel)} />}
+        <Kept place={channel} />
       </div>
     );
   }

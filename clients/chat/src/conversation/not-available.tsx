@@ -1,10 +1,13 @@
 import { type Channel, wasDeleted } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { hrefOf } from "../base/route.ts";
+import { useView } from "../ui/hooks.ts";
+import { Kept } from "./kept.tsx";
 
 /** For old links, and groups that the user has left. Appears late, because new chats are unknown for a moment. */
 export function NotAvailable({ channel, isDeleted }: { channel: Channel; isDeleted: boolean }) {
   const [isGone, setGone] = useState(isDeleted);
+  const { pending } = useView(channel.events);
   useEffect(() => {
     // The event disappears with the chat, a moment later.
     if (isDeleted) setGone(true);
@@ -24,6 +27,7 @@ export function NotAvailable({ channel, isDeleted }: { channel: Channel; isDelet
               ? "An owner has deleted it for everyone."
               : "You have left it, you were removed from it, or the link is wrong."}
           </p>
+          <Kept place={channel.id} unsent={pending.map(({ text }) => text)} />
           <p>
             <a class="btn" href={hrefOf.chats}>
               All chats

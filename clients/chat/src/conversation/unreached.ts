@@ -3,12 +3,25 @@
 import { EVERYONE, type Mentionable, unreached } from "../model/mentions.ts";
 import type { Session } from "../session/session.ts";
 
+/** What other chat systems write for everyone. */
+const ALIASES = ["all", "channel", "here"];
+
 /** What the sender must be told about the names in a text, or nothing. `place`: a chat, or a thread in it. */
-export function whyUnreached(session: Session, place: string, text: string, people: readonly Mentionable[]): string {
+export async function whyUnreached(
+  session: Session,
+  place: string,
+  text: string,
+  people: readonly Mentionable[],
+  beforeEdit?: string,
+): Promise<string> {
   const { client, me, people: known } = session;
   const info = client.channels.snapshot.find(({ id }) => place.startsWith(id));
   // A direct chat is the usual place to talk about others.
   if (!info || info.class === "direct") return "";
+  const hasEveryone = (text: string) => unreached(text, []).includes(EVERYONE);
+  if (beforeEdit !== undefined && hasEveryone(text) && !hasEveryone(beforeEdit)) {
+    return "An edit cannot notify everyone. Send a new message with @everyone.";
+  }
   const names = unreached(text, people).filter((name) => known.named(name)?.id !== me);
   if (!names.length) return "";
   const isLoaded = known.members(info)?.every(({ user }) => known.profile(user));
@@ -17,6 +30,9 @@ export function whyUnreached(session: Session, place: string, text: string, peop
   }
   if (names.includes(EVERYONE)) return "@everyone notifies no one. You may not mention everyone in this chat.";
   // Other words after an @, such as @media, are no attempt to mention someone.
-  const absent = names.find((name) => known.named(name));
+  const alias = names.find((name) => ALIASES.includes(name));
+  if (alias) return `@${alias} notifies no one. Write @everyone to notify the whole group.`;
+  const exists = (name: string) => session.accounts.find(name).then(Boolean, () => false);
+  const absent = names.find((name) => known.named(name)) ?? ((await exists(names[0]!)) && names[0]);
   return absent ? `@${absent} is not notified. Only members of this chat can be mentioned.` : "";
 }

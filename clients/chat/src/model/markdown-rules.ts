@@ -22,9 +22,9 @@ function enableAt(name: string, start: RegExp, alt: string[]): void {
   ruler.at(name, (state, line, end, isSilent) => fits(state, line) && !!rule?.(state, line, end, isSilent), { alt });
 }
 
-// ">:(" is not a quote, "42." is not a list, and "~~~" is decoration.
+// ">:(" is not a quote, "42." and a line of cron are no lists, and "~~~" is decoration.
 enableAt("blockquote", /^>{1,9}\s/, ["paragraph", "blockquote", "list"]);
-enableAt("list", /^(?:[-+*]|\d{1,3}[.)])\s+\S/, ["paragraph", "blockquote"]);
+enableAt("list", /^(?!\* \*[ /])(?:[-+*]|\d{1,3}[.)])\s+\S/, ["paragraph", "blockquote"]);
 enableAt("fence", /^```/, ["paragraph", "blockquote", "list"]);
 parser.enable(["table", "escape", "backticks", "strikethrough", "emphasis", "link"]);
 

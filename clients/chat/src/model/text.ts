@@ -82,13 +82,13 @@ export function initial(name: string): string {
  * and names of Python in a path or a call, such as `__init__.py` and `self.__dict__`.
  */
 export const NO_EMPHASIS =
-  /(?<=\d)\*+(?=\d)|(?<=[A-Za-z)])\*\*(?=\d)|(?<=\w\.)(?<!(?<![\w.*])\*+[^*]*)\*(?=,)|(?<=[A-Za-z\d])\*(?=[A-Za-z\d])|(?<=\/)\*\*?|\*\*?(?=\/\*)|(?<=\w)\*(?=\/)|(?<=\()\*(?=\))|(?<=\.)\*(?=\w)|(?<=\w[./])__\w{1,40}__|__\w{1,40}__(?=\.\w|[(/])/g;
+  /(?<=\d)\*+(?=\d)|(?<=[A-Za-z)])\*\*(?=\d)|(?<=\w\.)(?<!(?<![\w.*])\*+[^*]*)\*(?=,)|(?<=[A-Za-z\d])\*(?=[A-Za-z\d])|(?<=\/)\*\*?|\*\*?(?=\/\*)|(?<=\w)\*(?=\/)|(?<=\()\*(?=\))|(?<=\.)\*(?=\w)|(?<=\w[./])__\w{1,40}__|__\w{1,40}__(?=\.\w|[(/]| [=!]?= )|(?<== ?["'])__\w{1,40}__/g;
 
 /** The characters of a message that a preview is made of. This also bounds the time of the patterns below. */
 const PREVIEW_CHARS = 400;
 /** These stand for marks that must stay. Unicode reserves them for such use within a program. */
 const [STAR, UNDERSCORE] = ["\ufdd0", "\ufdd1"];
-const LINE_MARKS = /^ *(?:(?:>+|\*) +)+(?=\S)/gm;
+const LINE_MARKS = /^ *(?!\* \*[ /])(?:(?:>+|\*) +)+(?=\S)/gm;
 const TABLE_RULE = /^(?=.*\|)[ |:-]*--[ |:-]*$/gm;
 const LABELLED = /\[([^[\]]+)\]\((?:https?|mailto):\S+\)/g;
 const SPANS = /(`{1,2})([^`].*?)\1|(?<![\w\\/@*~-])(\*{1,3}|_{1,3}|~~)(?![\s*~])(.*?[^\s\\])\3(?![a-z\d*])/gi;

@@ -3,7 +3,7 @@
  * open, it does so itself; without one, the server tells the service worker.
  */
 
-import type { ChannelId } from "@throng/client";
+import type { ChannelEvent, ChannelId } from "@throng/client";
 import { subscribe, unsubscribe } from "@throng/client/push";
 import { shareLogin, unshareLogin } from "@throng/client/worker";
 import type { Asked, Opened } from "../base/push-messages.ts";
@@ -128,7 +128,9 @@ export class Notifier extends Value<Notifying> {
 
   async #notify(id: ChannelId): Promise<void> {
     const view = this.#session.client.channel(id).info;
-    const isDue = () => !this.#end.signal.aborted && this.#isOn && calls(view.snapshot, Date.now()) && !isSeen(id);
+    // An open chat does not show a mention in one of its threads.
+    const isUnseen = () => !isSeen(id) || view.snapshot.replyMentions > 0;
+    const isDue = () => !this.#end.signal.aborted && this.#isOn && calls(view.snapshot, Date.now()) && isUnseen();
     // The message may be read while the setting loads.
     if (!isDue() || (await this.quiet.isOn()) || !isDue()) return;
     // If the message cannot be loaded, the notification only says that there is one.
@@ -137,7 +139,7 @@ export class Notifier extends Value<Notifying> {
     const cause = await findCause(this.#session, view.snapshot, notified()).catch(() => unknown);
     if (!cause || cause.seq <= notified() || !isDue()) return;
     this.#notified.set(id, cause.seq);
-    if (isSeen(id, cause.message?.thread)) return;
+    if (isSeen(id, cause.message)) return;
     await this.#shown.show(view.snapshot, cause.message);
   }
 
@@ -159,14 +161,12 @@ export function notifierOf(session: Session): Notifier {
   return notifier;
 }
 
-/** Whether the reader looks at a chat, or at one of its threads, and nothing covers it. */
-function isSeen(channel: ChannelId, thread?: number): boolean {
+/** Whether the reader looks at a chat, or at the thread of one of its messages, and nothing covers that. */
+function isSeen(channel: ChannelId, message?: ChannelEvent): boolean {
   const place = route.snapshot;
   const isInFront = document.visibilityState === "visible" && document.hasFocus() && !covers.snapshot;
   if (!isInFront || place.page !== "chat" || place.id !== channel) return false;
+  if (place.thread && place.thread === message?.thread && document.querySelector(".thread")) return true;
   // In a narrow window, a panel takes the place of the chat.
-  return (
-    !document.querySelector("main.panel") ||
-    (!!thread && thread === place.thread && !!document.querySelector(".thread"))
-  );
+  return !message?.threadOnly && !document.querySelector("main.panel");
 }

@@ -185,9 +185,29 @@ scenario("a name that a message cannot mention is never dropped without a word",
   await click(page, "Send");
   await page.getByText("You may not mention everyone").waitFor();
 
+  await new Accounts({ url: node.url }).signUp("xena", PASSWORD);
+  for (const [text, warning] of [
+    ["@xena can help", "Only members of this chat can be mentioned"],
+    ["@here look", "Write @everyone to notify"],
+  ] as const) {
+    await say(page, text);
+    await page.getByText(warning).first().waitFor();
+  }
+  await stored("@here look");
+  await choose(page, "look", "Edit");
+  await page.getByRole("textbox", { name: "Edit your message" }).fill("@everyone look");
+  await page.keyboard.press("Enter");
+  await page.getByText("An edit cannot notify everyone").first().waitFor();
+
   await field(page).fill("one more thing");
   await owner.request("PATCH", path, { post: "admin" });
   await hasValue(page.getByLabel("Your draft"), "one more thing");
+  await owner.request("DELETE", `${path}/members/${(await owner.find("vic"))!.id}`);
+  await page.reload();
+  await page.getByRole("heading", { name: "This chat is not available" }).waitFor();
+  await hasValue(page.getByLabel("Your draft"), "one more thing");
+  await click(page, "Discard the draft");
+  await page.getByLabel("Your draft").waitFor({ state: "detached" });
 });
 
 scenario(

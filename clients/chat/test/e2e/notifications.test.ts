@@ -97,7 +97,7 @@ scenario("new messages notify, unless their chat is open or they are read", fals
   );
 });
 
-scenario("on a phone, a chat notifies while a thread, a panel or a dialog covers it", NO_NODE, async () => {
+scenario("on a phone, a chat notifies of what is not on the screen", NO_NODE, async () => {
   const page = await openWindow(browser, server.url, ALLOWED);
   await page.addInitScript(() => void (PushManager.prototype.subscribe = () => Promise.reject(new Error("none"))));
   await page.reload();
@@ -118,7 +118,7 @@ scenario("on a phone, a chat notifies while a thread, a panel or a dialog covers
     );
   const covers = {
     thread: () => go(`/thread/${seq}`),
-    panel: () => page.getByRole("button", { name: /^Members/ }).click(),
+    panel: () => click(page, "Chat options", "Members"),
     dialog: () => choose(page, "first", "Forward"),
   };
   await go("");
@@ -131,6 +131,9 @@ scenario("on a phone, a chat notifies while a thread, a panel or a dialog covers
     if (name === "thread") await page.getByText(/^1 new message in/).waitFor();
     await click(page, "Close");
   }
+  await expect("");
+  await send("in a closed thread", seq);
+  await expect("in a closed thread");
 });
 
 scenario("a notification follows an edit, and ends with its message, reply or group", NO_NODE, async () => {

@@ -56,6 +56,8 @@ test("text without formatting is the same before and after the library has loade
     "SELECT a*b*c",
     "rm -rf /srv/*/cache/*",
     "COUNT(*), MAX(*)",
+    "* * * * * /bin/job",
+    'if __name__ == "__main__":',
     "SELECT users.*, orders.*, a.* FROM t",
     "x**2 + (y - 1)**2",
     'grep ".*foo.*"',
