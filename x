@@ -139,15 +139,16 @@ unset CARGO_TARGET_DIR
 
 # RocksDB needs the compiler. All other packages are installed while it compiles.
 want_compiler
-(want_for "$command" && check_installable) # so that a user without root learns of all packages at once
+(want_for "$command" "$@" && check_installable) # so that a user without root learns of all packages at once
 install_wanted
 install_rust
 writable target
-want_for "$command"
+want_for "$command" "$@"
 install_wanted &
 installer=$!
 case $command in
     help | -h | --help | tidy | seed | sim | spec | fuzz | advisories | package-check) ;; # nothing here links RocksDB
+    bindings) [ "${1:-}" != --check ] || build_rocksdb ;;
     *) build_rocksdb ;;
 esac
 wait "$installer"

@@ -159,12 +159,18 @@ want_installations() {
         want "debootstrap systemd-container skopeo" "boot a fresh Debian, and read the image"
 }
 
+want_bindings() {
+    want_browser
+    want_namespaces
+    [ -e /usr/share/java/jna.jar ] || want libjna-java "Kotlin calls the SDK's library through it"
+}
+
 want_guest() {
     has qemu-system-x86_64 busybox dmsetup cpio mkfs.ext4 ||
         want "qemu-system-x86 busybox-static dmsetup cpio e2fsprogs" "power cuts are recorded in a virtual machine"
 }
 
-# want_for COMMAND: notes all packages that a command of `./x` lacks.
+# want_for COMMAND [ARGUMENT]: notes all packages that a command of `./x` lacks.
 want_for() {
     want_libclang
     case $1 in
@@ -172,9 +178,10 @@ want_for() {
         package-check) want_installations ;;
         ci) want_guides; want_http; want_browser; want_prometheus; want_image ;;
         night)
-            want_guides; want_browser; want_guest; want_packaging; want_installations
+            want_guides; want_browser; want_guest; want_packaging; want_installations; want_bindings
             has "${FIREFOX_BIN:-firefox-esr}" || want firefox-esr "tests WebTransport in a second browser"
             ;;
+        bindings) [ "${2:-}" != --check ] || want_bindings ;;
         http) want_http ;;
         peers | phones | tls) want_python; want_npm ;;
         web | stress) want_browser ;;

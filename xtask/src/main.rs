@@ -5,6 +5,7 @@
 //! developers. Every command that checks something ends with a [`Tally`], printed as the last line.
 
 mod advisories;
+mod bindings;
 mod checks;
 mod ci;
 mod fuzz;
@@ -39,6 +40,7 @@ Use it:
   throng ARGS     the built `throng`
   loadgen ARGS    the built `throng-loadgen`
   push-service    a local push service for tests; --fail-every N
+  bindings        the SDK for Kotlin, Swift and Python, into target/bindings
   package         archive, .deb, image, Helm chart and npm package, into target/package; --fast compresses less
 
 Check it:
@@ -57,6 +59,8 @@ Check it:
                   server; --seed N repeats a run
   media [ARGS]    files with tus-js-client and a real S3 server (needs micromamba); --mib N, --cuts N, --stride N
   phones [ARGS]   notifications through stand-ins for APNs and FCM; --people N
+  bindings --check  programs in Kotlin, Python and, if there is a swiftc, Swift chat with the web app (needs root and
+                  micromamba)
   tls             sslyze and testssl.sh against a certificate of a private authority; records the verdicts
   autobahn        the Autobahn TestSuite against our WebSocket codec; records the verdicts
   load            short runs of the load generator against a real node, and its reports
@@ -99,6 +103,8 @@ fn main() -> ExitCode {
             print!("{HELP}");
             return ExitCode::SUCCESS;
         }
+        "bindings" if rest == ["--check"] => bindings::check(),
+        "bindings" => bindings::run(),
         "spec" => checks::specification(),
         "fuzz" => fuzz::run(&rest),
         "night" => night::run(&rest),

@@ -32,6 +32,7 @@ const STEPS: &[Step] = &[
     ("lying server", web::all_lies),
     ("media", media::night),
     ("phones", phones::night),
+    ("bindings", crate::bindings::check),
     ("tls", tls::run),
     ("load", load::run),
     ("power", || throng_power_guest::run(&[])),

@@ -86,6 +86,16 @@ fn test_app(script: &str, variables: &[(&str, &str)]) -> Result<Tally> {
     Ok(counted(&mut command, read_node_line)?.or_failed(true))
 }
 
+/// Runs a folder of the app's tests in a new network namespace, in which they may change addresses and routes.
+pub(crate) fn in_own_network(folder: &str, variables: &[(&str, String)]) -> Result<Tally> {
+    npm::build_sdk()?;
+    npm::install(Path::new(APP))?;
+    let mut command = std::process::Command::new("unshare");
+    command.current_dir(APP).args(["--net", "node", "test/run.mjs", folder]);
+    command.env("THRONG_BIN", THRONG.build()?).envs(variables.iter().cloned());
+    Ok(counted(&mut command, read_node_line)?.or_failed(true))
+}
+
 /// Runs the test of WebTransport in Firefox: `firefox-esr`, or the program in `FIREFOX_BIN`.
 pub(crate) fn firefox() -> Result<Tally> {
     test_sdk("webtransport", ("THRONG_BROWSER", "firefox"))

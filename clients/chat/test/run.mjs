@@ -1,7 +1,7 @@
 /**
  * Bundles the tests of a folder, because Node.js 20 runs no TypeScript, and runs them.
  *
- * usage: node test/run.mjs unit|e2e|calls[/FILE] [options of node --test]
+ * usage: node test/run.mjs unit|e2e|calls|bindings[/FILE] [options of node --test]
  */
 
 import { spawnSync } from "node:child_process";

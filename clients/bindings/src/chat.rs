@@ -1,0 +1,191 @@
+//! What a user does in one chat.
+
+use std::sync::Arc;
+
+use throng_wire::{BlobId, Cause, ChannelId, Seq};
+
+use crate::error::{Result, ThrongError, id};
+use crate::handle::Handle;
+use crate::outbox::{Draft, Entry, SendKind};
+use crate::people::Member;
+use crate::timeline::Timeline;
+
+/// Where a file of a plain chat can be loaded for five minutes, without a token.
+#[derive(Clone, Debug, uniffi::Record)]
+pub struct Link {
+    /// The id of the file.
+    pub id: String,
+    pub url: String,
+    /// Only photos have one.
+    pub thumbnail_url: Option<String>,
+}
+
+/// A direct chat or a group.
+///
+/// Messages, edits, deletions and reactions go into the outbox, also without a network, and are on disk when the call returns.
+/// Each is then stored once and in order, even if the app is killed. The timeline shows them as unsent until then.
+#[derive(uniffi::Object)]
+pub struct Chat {
+    handle: Arc<Handle>,
+    channel: ChannelId,
+}
+
+impl Chat {
+    pub(crate) fn new(handle: &Arc<Handle>, channel: ChannelId) -> Arc<Self> {
+        Arc::new(Self { handle: Arc::clone(handle), channel })
+    }
+
+    async fn change(&self, kind: SendKind, seq: u64, text: String) -> Result<u64> {
+        let entry = Entry::new(self.channel, kind, Some(seq), &Draft { text, ..Draft::default() });
+        let outbox = Arc::clone(&self.handle.outbox);
+        self.handle.run(|_| async move { outbox.enqueue(entry, &[]).await }).await
+    }
+}
+
+#[uniffi::export]
+impl Chat {
+    /// 32 hexadecimal digits.
+    pub fn id(&self) -> String {
+        self.channel.to_string()
+    }
+
+    /// Whether the chat is encrypted from end to end. That follows from its id, and never changes.
+    pub fn is_encrypted(&self) -> bool {
+        self.channel.is_encrypted()
+    }
+
+    /// Follows the messages of the chat.
+    pub async fn timeline(&self) -> Result<Arc<Timeline>> {
+        let (handle, channel) = (Arc::clone(&self.handle), self.channel);
+        self.handle.run(|_| async move { Timeline::open(handle, channel) }).await
+    }
+
+    /// Sends a text. Returns its id among the unsent messages.
+    pub async fn send(&self, text: String) -> Result<u64> {
+        self.send_draft(Draft { text, ..Draft::default() }).await
+    }
+
+    /// Sends a message with files or mentions, or a reply. Returns its id among the unsent messages.
+    pub async fn send_draft(&self, draft: Draft) -> Result<u64> {
+        let entry = Entry::new(self.channel, SendKind::Message, None, &draft);
+        let outbox = Arc::clone(&self.handle.outbox);
+        self.handle.run(|_| async move { outbox.enqueue(entry, &draft.files).await }).await
+    }
+
+    /// Replaces the text of one of the user's messages.
+    pub async fn edit(&self, seq: u64, text: String) -> Result<u64> {
+        self.change(SendKind::Edit, seq, text).await
+    }
+
+    /// Deletes a message for all members.
+    pub async fn delete(&self, seq: u64) -> Result<u64> {
+        self.change(SendKind::Deletion, seq, String::new()).await
+    }
+
+    /// Adds the user's reaction to a message, or removes it. `emoji` is the character itself.
+    #[uniffi::method(default(added = true))]
+    pub async fn react(&self, seq: u64, emoji: String, added: bool) -> Result<u64> {
+        self.change(if added { SendKind::Reaction } else { SendKind::ReactionRemoval }, seq, emoji).await
+    }
+
+    /// Tries an unsent message again that has failed.
+    pub async fn retry(&self, unsent: u64) -> Result<()> {
+        let outbox = Arc::clone(&self.handle.outbox);
+        self.handle.run(|_| async move { outbox.retry(unsent) }).await
+    }
+
+    /// Takes a message out of the outbox. That fails once the server may have it.
+    pub async fn discard(&self, unsent: u64) -> Result<()> {
+        let outbox = Arc::clone(&self.handle.outbox);
+        self.handle.run(|_| async move { outbox.discard(unsent) }).await
+    }
+
+    /// Agrees that the users of a `NoKey` error will never read what this device sends to the group. Then retry the message.
+    pub async fn send_without(&self, users: Vec<String>) -> Result<()> {
+        let channel = self.channel;
+        self.handle
+            .run(|session| async move {
+                let users = users.iter().map(|user| id(user)).collect::<Result<Vec<_>>>()?;
+                Ok(session.encryption().await?.device().await.send_without(channel, &users).await?)
+            })
+            .await
+    }
+
+    /// Tells the others that the user is typing, if a timeline is open. Call it for every keystroke.
+    pub async fn typing(&self) -> Result<()> {
+        let channel = self.channel;
+        self.handle.run(|session| async move { Ok(session.client.typing(channel).await?) }).await
+    }
+
+    /// Accepts or declines a chat that a stranger has begun. Sending to it accepts it too.
+    pub async fn answer_request(&self, accepts: bool) -> Result<()> {
+        let (channel, change) = (self.channel, throng_wire::frame::FlagChange::Accepted(accepts));
+        self.handle.run(|session| async move { Ok(session.client.set_flag(channel, change).await?) }).await
+    }
+
+    /// Lists up to 200 members. For more, pass the last one's number as `after`.
+    #[uniffi::method(default(after = 0))]
+    pub async fn members(&self, after: u32) -> Result<Vec<Member>> {
+        let channel = self.channel;
+        self.handle.run(|session| async move { session.members(channel, after, false).await }).await
+    }
+
+    /// Adds a user to a group.
+    pub async fn add(&self, user: String) -> Result<()> {
+        let channel = self.channel;
+        self.handle
+            .run(|session| async move { Ok(session.client.add(channel, id(&user)?).await.map(drop)?) })
+            .await
+    }
+
+    /// Leaves a group.
+    pub async fn leave(&self) -> Result<()> {
+        let channel = self.channel;
+        self.handle.run(|session| async move { Ok(session.client.leave(channel).await.map(drop)?) }).await
+    }
+
+    /// Saves a file of a message at a path, decrypted if necessary. The same call continues a download that was interrupted.
+    /// Never use the file's name as the path, because its sender has chosen it.
+    pub async fn download(&self, seq: u64, file: String, path: String) -> Result<()> {
+        let (channel, seq) = (self.channel, Seq(seq));
+        self.handle
+            .run(|session| async move {
+                let blob: BlobId = id(&file)?;
+                if !channel.is_encrypted() {
+                    return session
+                        .transfer(|| session.files.download(channel, seq, blob, &path, drop))
+                        .await;
+                }
+                let message = session.encryption().await?.device().await.message(channel, seq)?;
+                let files = message.map_err(|_| Cause::NoMessage)?.content.attributes.as_ref().files();
+                let file = files
+                    .iter()
+                    .find(|file| file.id == blob)
+                    .ok_or(throng_client::files::FileError::NoSuchFile)?;
+                session.transfer(|| session.files.download_encrypted(channel, seq, file, &path, drop)).await
+            })
+            .await
+    }
+
+    /// Returns the URLs of the files of a message, for an image loader or a player.
+    pub async fn links(&self, seq: u64) -> Result<Vec<Link>> {
+        let channel = self.channel;
+        self.handle
+            .run(|session| async move {
+                if channel.is_encrypted() {
+                    return Err(ThrongError::invalid(
+                        "The files of an encrypted chat have no readable URL. Download them.",
+                    ));
+                }
+                let links = session.transfer(|| session.files.links(channel, Seq(seq))).await?.into_iter();
+                Ok(links
+                    .map(|link| Link {
+                        id: link.id.to_string(),
+                        url: link.url,
+                        thumbnail_url: link.thumbnail_url,
+                    })
+                    .collect())
+            })
+            .await
+    }
+}

@@ -1,0 +1,332 @@
+//! A login on this device, and the ways to begin one.
+
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+
+use serde::Deserialize;
+use serde_json::{Value, json};
+use throng_client::api::Method;
+use throng_wire::frame::ChannelClass;
+use throng_wire::{ChannelId, Setting};
+use tokio::sync::{Mutex, watch};
+
+use crate::chat::Chat;
+use crate::error::{Result, ThrongError, id};
+use crate::folder::Folder;
+use crate::handle::Handle;
+use crate::limits::{BACKGROUND_WAIT, SESSION_WAIT, TOKEN_WAIT};
+use crate::list::ChatList;
+use crate::options::Options;
+use crate::people::Person;
+use crate::runtime::{self, random};
+use crate::session::{Http, LOGIN, Login, Status, TokenSource};
+
+/// A stream of a client's status.
+#[derive(uniffi::Object)]
+pub struct Statuses(Mutex<Option<watch::Receiver<Status>>>);
+
+#[uniffi::export]
+impl Statuses {
+    /// Returns the present status at first, and then waits for a change. After `Ended`, it returns nothing.
+    pub async fn next(&self) -> Option<Status> {
+        let mut statuses = self.0.lock().await;
+        let receiver = statuses.as_mut()?;
+        let _ = receiver.changed().await; // without a sender, the last status is `Ended`
+        let status = receiver.borrow_and_update().clone();
+        statuses.take_if(|_| matches!(status, Status::Ended { .. }));
+        Some(status)
+    }
+}
+
+/// Creates an account, and logs in. `invitation` is the last part of an invitation link, which some servers require.
+#[uniffi::export(default(invitation = None))]
+pub async fn sign_up(
+    options: Options,
+    name: String,
+    password: String,
+    invitation: Option<String>,
+) -> Result<Arc<Client>> {
+    runtime::run(enter(
+        options,
+        "/v1/accounts",
+        json!({"name": name, "password": password, "invitation": invitation}),
+    ))
+    .await
+}
+
+/// Logs in as a new device. `otp` is the code of a second factor. From the next start on, call `resume` instead.
+#[uniffi::export(default(otp = None))]
+pub async fn log_in(
+    options: Options,
+    name: String,
+    password: String,
+    otp: Option<String>,
+) -> Result<Arc<Client>> {
+    runtime::run(enter(options, "/v1/login", json!({"name": name, "password": password, "otp": otp}))).await
+}
+
+async fn enter(options: Options, path: &str, mut body: Value) -> Result<Arc<Client>> {
+    let http = Http::new(options.of_client("")?);
+    let folder = empty_folder(&options.folder)?;
+    body["device_name"] = options.device_name.as_str().into();
+    let answer = http.ask("", Method::POST, path, Some(&body)).await??;
+    let login = Login::of_answer(&answer)
+        .ok_or_else(|| ThrongError::unavailable("The server's answer is no login."))?;
+    Ok(Arc::new(Client(Handle::open(options, folder, login, None).await?)))
+}
+
+/// Takes over a login that the app has made itself, such as through single sign-on. `answer` is the JSON that the server returned.
+#[uniffi::export]
+pub async fn with_login(options: Options, answer: String) -> Result<Arc<Client>> {
+    runtime::run(async move {
+        let login = Login::of_answer(&serde_json::from_str(&answer).unwrap_or_default());
+        let login = login.ok_or_else(|| {
+            ThrongError::invalid("This is no login. Pass the whole answer, with its tokens and profile.")
+        })?;
+        let folder = empty_folder(&options.folder)?;
+        Ok(Arc::new(Client(Handle::open(options, folder, login, None).await?)))
+    })
+    .await
+}
+
+/// Continues the login that the folder has, also without a network. Returns nothing if there is none.
+#[uniffi::export]
+pub async fn resume(options: Options) -> Result<Option<Arc<Client>>> {
+    runtime::run(async move {
+        let folder = Folder::open(&options.folder)?;
+        let Some(login) = folder.get::<Login>(LOGIN)? else { return Ok(None) };
+        if login.refresh_token.is_none() {
+            return Err(ThrongError::invalid(
+                "The folder belongs to a user of a backend. Call connect with a token source.",
+            ));
+        }
+        Ok(Some(Arc::new(Client(Handle::open(options, folder, login, None).await?))))
+    })
+    .await
+}
+
+/// Starts a client for a user of your own product. Only the first start with a folder needs a network.
+#[uniffi::export]
+pub async fn connect(options: Options, tokens: Arc<dyn TokenSource>) -> Result<Arc<Client>> {
+    runtime::run(async move {
+        let folder = Folder::open(&options.folder)?;
+        let stored = folder.get::<Login>(LOGIN)?;
+        let patience = if stored.is_some() { TOKEN_WAIT } else { SESSION_WAIT };
+        let token = tokio::time::timeout(patience, tokens.token()).await;
+        let login = match (
+            stored,
+            token.map_err(|_| ThrongError::unavailable("The token source does not answer.")).flatten(),
+        ) {
+            (Some(Login { refresh_token: Some(_), .. }), _) => {
+                return Err(ThrongError::invalid("The folder belongs to an account. Call resume."));
+            }
+            (stored, Ok(access_token)) => Login { access_token, ..stored.unwrap_or_default() },
+            (_, Err(ThrongError::LoggedOut)) => return folder.erase().and(Err(ThrongError::LoggedOut)),
+            (stored, Err(error)) => stored.ok_or(error)?,
+        };
+        Ok(Arc::new(Client(Handle::open(options, folder, login, Some(tokens)).await?)))
+    })
+    .await
+}
+
+/// One user on this device. It connects and reconnects by itself, until it is shut down, or it and all its chats and lists are freed.
+#[derive(uniffi::Object)]
+pub struct Client(pub(crate) Arc<Handle>);
+
+#[uniffi::export]
+impl Client {
+    /// The id of the user.
+    pub fn user(&self) -> String {
+        self.0.session.user.to_string()
+    }
+
+    /// Follows the state of the connection.
+    pub fn statuses(&self) -> Arc<Statuses> {
+        let mut statuses = self.0.session.status.subscribe();
+        statuses.mark_changed();
+        Arc::new(Statuses(Mutex::new(Some(statuses))))
+    }
+
+    /// Follows the user's chats, newest first.
+    pub async fn chats(&self) -> Result<Arc<ChatList>> {
+        let handle = Arc::clone(&self.0);
+        self.0.run(|_| async move { ChatList::open(handle) }).await
+    }
+
+    /// The chat with this id, from a row of the list or from a notification. It needs no network.
+    pub fn chat(&self, id: String) -> Result<Arc<Chat>> {
+        Ok(Chat::new(&self.0, crate::error::id(&id)?))
+    }
+
+    /// Finds the account with exactly this name.
+    pub async fn find_user(&self, name: String) -> Result<Option<Person>> {
+        self.0
+            .run(|session| async move {
+                let escaped = String::from_iter(name.bytes().map(|byte| format!("%{byte:02X}")));
+                let answer = session.ask(Method::GET, &format!("/v1/users?name={escaped}"), None).await?;
+                let users = Vec::<Person>::deserialize(&answer["users"])?;
+                Ok(users.first().map(|user| session.person(&user.id, &users)))
+            })
+            .await
+    }
+
+    /// Opens the direct chat with a user, and creates it if necessary. Two users can have a plain and an encrypted one.
+    #[uniffi::method(default(encrypted = false))]
+    pub async fn open_direct(&self, user: String, encrypted: bool) -> Result<Arc<Chat>> {
+        let channel = self.0.run(|session| async move {
+            let user = id(&user)?;
+            match encrypted {
+                true => Ok(session.encryption().await?.device().await.open_direct(user).await?),
+                false => Ok(session.client.open(user).await?.channel),
+            }
+        });
+        Ok(Chat::new(&self.0, channel.await?))
+    }
+
+    /// Creates a group with the ids of up to 200 other users. The name of an encrypted group is not encrypted.
+    #[uniffi::method(default(encrypted = false))]
+    pub async fn create_group(&self, name: String, users: Vec<String>, encrypted: bool) -> Result<Arc<Chat>> {
+        let channel = self.0.run(|session| async move {
+            let users = users.iter().map(|user| id(user)).collect::<Result<_>>()?;
+            let name = [Setting::Name(name.into())];
+            Setting::read_all(Setting::write_all(&name)?.as_ref())?; // or a bad name would leave a group without one
+            let plain = ChannelId::group(random()?);
+            let channel = if encrypted { plain.encrypted() } else { plain };
+            session.client.create(channel, ChannelClass::Group, users).await?;
+            session.client.configure(channel, &name).await?;
+            Ok(channel)
+        });
+        Ok(Chat::new(&self.0, channel.await?))
+    }
+
+    /// Has notifications sent to this device. `app` names a section of the server's settings for APNs or FCM, and `token` is the one
+    /// from the system, that of APNs in hexadecimal. Call this at every start, and when the token changes.
+    pub async fn set_push_token(&self, app: String, token: String) -> Result<()> {
+        let body = json!({"app": app, "token": token});
+        self.0.run(|session| async move { session.ask(Method::PUT, PUSH, Some(&body)).await.map(drop) }).await
+    }
+
+    /// Ends the notifications of this device.
+    pub async fn remove_push_token(&self) -> Result<()> {
+        self.0.run(|session| async move { session.ask(Method::DELETE, PUSH, None).await.map(drop) }).await
+    }
+
+    /// Closes the connection, after up to four seconds for unsent messages. Others see the user go offline.
+    pub async fn go_to_background(&self) -> Result<()> {
+        self.0.session.is_in_background.store(true, Ordering::Relaxed);
+        let handle = Arc::clone(&self.0);
+        self.0
+            .run(|session| async move {
+                finish_work(&handle).await;
+                if session.is_in_background.load(Ordering::Relaxed) {
+                    session.client.pause().await?;
+                    session.http.disconnect();
+                    session.set_status(Status::Paused);
+                }
+                Ok(())
+            })
+            .await
+    }
+
+    /// Connects again at once. Lists and timelines catch up by themselves.
+    pub async fn return_to_foreground(&self) -> Result<()> {
+        self.0.session.is_in_background.store(false, Ordering::Relaxed);
+        self.0
+            .run(|session| async move {
+                session.client.resume().await?;
+                if *session.status.borrow() == Status::Paused {
+                    session.set_status(Status::Connecting);
+                }
+                Ok(())
+            })
+            .await
+    }
+
+    /// Replaces the connection at once. Without this call, the client needs several seconds to notice a new address.
+    pub async fn network_changed(&self) -> Result<()> {
+        self.0
+            .run(|session| async move {
+                session.http.disconnect();
+                Ok(session.client.network_changed().await?)
+            })
+            .await
+    }
+
+    /// Makes any request of the HTTP interface as this user, such as `GET` of `/v1/search?q=lunch`. Body and answer are JSON.
+    #[uniffi::method(default(body = None))]
+    pub async fn request(&self, method: String, path: String, body: Option<String>) -> Result<String> {
+        self.0.run(|session| async move {
+            let is_path = path.starts_with("/v1/") && path.bytes().all(|byte| byte.is_ascii_graphic());
+            let method = method.to_ascii_uppercase().parse().ok().filter(|_| is_path);
+            let wrong = "Give a method such as GET, and a path that begins with /v1/ and has its other characters percent-encoded.";
+            let method = method.ok_or_else(|| ThrongError::invalid(wrong))?;
+            let body = body.map(|body| serde_json::from_str(&body)).transpose();
+            let body = body.map_err(|error| ThrongError::invalid(format!("The body must be JSON: {error}")))?;
+            Ok(session.ask(method, &path, body.as_ref()).await?.to_string())
+        })
+        .await
+    }
+
+    /// Ends the client, after up to four seconds for unsent messages, and frees its folder. The login and the outbox remain.
+    pub async fn shut_down(&self) -> Result<()> {
+        let handle = Arc::clone(&self.0);
+        runtime::run(async move {
+            let session = &handle.session;
+            finish_work(&handle).await;
+            session.end(ThrongError::Closed);
+            session.closed().await
+        })
+        .await
+    }
+
+    /// Ends the login and its notifications, and deletes its data on this device, including unsent messages. If the server
+    /// cannot be told, this fails, unless `force` is set; the user must then end the login from another device.
+    #[uniffi::method(default(force = false))]
+    pub async fn log_out(&self, force: bool) -> Result<()> {
+        let handle = Arc::clone(&self.0);
+        runtime::run(async move {
+            let session = &handle.session;
+            finish_work(&handle).await;
+            let (method, path) = if session.tokens.are_of_account() {
+                (Method::POST, "/v1/logout")
+            } else {
+                (Method::DELETE, PUSH)
+            };
+            match session.ask(method, path, None).await {
+                Err(error) if error.is_temporary() && !force => return Err(error),
+                _ => session.end(ThrongError::LoggedOut),
+            }
+            session.closed().await?;
+            // The client may have ended earlier for another reason, and kept its data.
+            Folder::open(&session.options.folder)?.erase()
+        })
+        .await
+    }
+}
+
+const PUSH: &str = "/v1/devices/self/push";
+
+/// Gives the outbox and the archive of encrypted chats some time, if there is a connection.
+async fn finish_work(Handle { session, outbox, .. }: &Handle) {
+    let work = async {
+        outbox.idle().await;
+        if let Ok(encryption) = session.encryption().await {
+            let _ = encryption.device().await.archive().await; // the next run continues
+        }
+    };
+    if session.is_online() {
+        let _ = tokio::time::timeout(BACKGROUND_WAIT, work).await;
+    }
+}
+
+/// Opens a folder, and deletes all that an earlier login has left there.
+fn empty_folder(path: &str) -> Result<Folder> {
+    let folder = Folder::open(path)?;
+    if folder.get::<Login>(LOGIN)?.is_some() {
+        return Err(ThrongError::invalid(
+            "The folder has a login. Resume it and log out, or use another folder.",
+        ));
+    }
+    folder.erase()?;
+    Folder::open(path)
+}

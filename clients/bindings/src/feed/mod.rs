@@ -1,0 +1,404 @@
+//! Loads the newest messages of a chat, and keeps them up to date.
+
+mod message;
+mod readers;
+
+use std::collections::{BTreeMap, HashMap};
+use std::sync::{Arc, Mutex, Weak};
+
+use futures_util::FutureExt;
+use throng_client::encryption::{Decrypted, Unreadable};
+use throng_client::{Cursor, Error, Start, Subscription, SubscriptionEvent};
+use throng_wire::event::Membership;
+use throng_wire::frame::{Freshness, Mark};
+use throng_wire::{ChannelId, Code, ContentState, Event, EventChange, EventKind, MemberNo, Seq};
+use tokio::sync::{Notify, watch};
+use tokio::time::{Instant, sleep_until};
+
+pub use self::message::{FileInfo, Message, MessageKind, Reaction};
+pub use self::readers::{Access, ReaderChange};
+use crate::error::{Result, ThrongError};
+use crate::limits::{
+    NAMES_LIFE, PAGE_EVENTS, PAGES_AT_ONCE, SAVE_AFTER, SENDERS_MAX, TIMELINE_PAGE, TIMELINE_SIZE,
+    TIMELINE_SIZE_MAX,
+};
+use crate::people::Person;
+use crate::runtime::{Task, lock};
+use crate::session::Session;
+
+/// What the timelines of a chat show, apart from the outbox.
+#[derive(Clone, Default)]
+pub(crate) struct Loaded {
+    pub(crate) messages: Vec<Message>,
+    /// The newest event that they reflect.
+    pub(crate) mark: Mark,
+    /// The newest event from the outbox of this device.
+    pub(crate) own: Seq,
+    pub(crate) has_older: bool,
+    pub(crate) is_loading: bool,
+    pub(crate) error: Option<ThrongError>,
+}
+
+pub(crate) struct Feed {
+    pub(crate) loaded: watch::Receiver<Loaded>,
+    pub(crate) older: Arc<Notify>,
+    _task: Task,
+}
+
+/// A client has one subscription to a chat, so its timelines share a feed.
+#[derive(Default)]
+pub(crate) struct Feeds(Mutex<HashMap<ChannelId, Weak<Feed>>>);
+
+impl Feeds {
+    pub(crate) fn of(&self, session: &Arc<Session>, channel: ChannelId) -> Result<Arc<Feed>> {
+        let mut feeds = lock(&self.0);
+        feeds.retain(|_, feed| feed.strong_count() > 0);
+        if let Some(feed) = feeds.get(&channel).and_then(Weak::upgrade) {
+            return Ok(feed);
+        }
+        let saved: Option<(u64, Vec<Message>)> = session.folder.get(&key(channel)).ok().flatten(); // it is only a copy
+        let (own, messages) = saved.unwrap_or_default();
+        let (shown, loaded) =
+            watch::channel(Loaded { messages, own: Seq(own), is_loading: true, ..Loaded::default() });
+        let older = Arc::new(Notify::new());
+        let _task =
+            session.spawn_owned(follow(Arc::clone(session), channel, Arc::new(shown), Arc::clone(&older)))?;
+        let feed = Arc::new(Feed { loaded, older, _task });
+        feeds.insert(channel, Arc::downgrade(&feed));
+        Ok(feed)
+    }
+}
+
+/// The key of a chat's newest messages in the folder.
+fn key(channel: ChannelId) -> String {
+    format!("timeline/{channel}")
+}
+
+/// Reads the chat, and begins again after a failure or a restore of the server.
+async fn follow(
+    session: Arc<Session>,
+    channel: ChannelId,
+    shown: Arc<watch::Sender<Loaded>>,
+    older: Arc<Notify>,
+) -> Result<()> {
+    let failed = |error: ThrongError| {
+        let is_gone = error.has_code(Code::NOT_FOUND);
+        shown.send_modify(|loaded| {
+            (loaded.is_loading, loaded.error) = (false, Some(error));
+            if is_gone {
+                (loaded.messages, loaded.has_older) = (Vec::new(), false);
+                let _ = session.folder.delete(&key(channel));
+            }
+        });
+    };
+    loop {
+        let Some((mut window, events)) =
+            session.attempt(Window::load(&session, channel, &shown), failed).await
+        else {
+            continue;
+        };
+        if let Err(error) = window.follow(events, &older).await {
+            drop(window); // it saves its messages, which the error may delete
+            session.attempt(async { Err::<(), _>(error) }, failed).await;
+        }
+    }
+}
+
+struct Line {
+    event: Event,
+    /// The message has all changes through this event.
+    as_of: Seq,
+    message: Message,
+}
+
+/// The messages from some event to the newest one.
+struct Window {
+    session: Arc<Session>,
+    channel: ChannelId,
+    shown: Arc<watch::Sender<Loaded>>,
+    lines: BTreeMap<Seq, Line>,
+    senders: HashMap<MemberNo, Person>,
+    named_at: Instant,
+    /// The event before the first one that was read, and that before the oldest one that the server has.
+    start: Seq,
+    floor: Seq,
+    mark: Mark,
+    own: Seq,
+    /// The number of lines beyond which the oldest go.
+    size: usize,
+    save_at: Option<Instant>,
+}
+
+impl Window {
+    async fn load(
+        session: &Arc<Session>,
+        channel: ChannelId,
+        shown: &Arc<watch::Sender<Loaded>>,
+    ) -> Result<(Self, Subscription)> {
+        let head = session.head(channel).await?;
+        let mut window = Self {
+            session: Arc::clone(session),
+            channel,
+            shown: Arc::clone(shown),
+            lines: BTreeMap::new(),
+            senders: HashMap::new(),
+            named_at: Instant::now(),
+            start: head,
+            floor: Seq(0),
+            mark: Mark::default(),
+            own: Seq(0),
+            size: TIMELINE_SIZE,
+            save_at: None,
+        };
+        window.load_older().await?;
+        window.show();
+        Ok((window, session.client.subscribe(channel, Start::After(Cursor::after(head))).await?))
+    }
+
+    /// Returns when the history has to be loaded again.
+    async fn follow(&mut self, mut events: Subscription, older: &Notify) -> Result<()> {
+        let mut occasions = self.session.occasions.subscribe();
+        loop {
+            tokio::select! {
+                mut next = events.next() => {
+                    // One state for all that has arrived.
+                    for taken in 1.. {
+                        match next {
+                            Some(SubscriptionEvent::Event { event, messages, state }) => self.receive(event, messages, state).await?,
+                            Some(SubscriptionEvent::Ended(code, detail)) => {
+                                self.show();
+                                return Err(Error::Refused(code, detail).into());
+                            }
+                            Some(SubscriptionEvent::Reset { .. } | SubscriptionEvent::Digest(_)) => return Ok(()),
+                            None => return Err(ThrongError::Closed),
+                        }
+                        let Some(more) = (taken < PAGE_EVENTS).then(|| events.next().now_or_never()).flatten() else { break };
+                        next = more;
+                    }
+                    let _ = self.session.inbox.send(None); // the inbox does not report chats with a subscription
+                }
+                () = older.notified(), if self.has_older() => {
+                    self.shown.send_modify(|loaded| loaded.is_loading = true);
+                    self.load_older().await?;
+                }
+                _ = occasions.changed() => self.read_again().await?,
+                () = sleep_until(self.save_at.unwrap_or_else(Instant::now)), if self.save_at.is_some() => {
+                    self.save();
+                    continue;
+                }
+            }
+            self.show();
+        }
+    }
+
+    fn has_older(&self) -> bool {
+        self.start > self.floor && self.lines.len() < TIMELINE_SIZE_MAX
+    }
+
+    fn show(&mut self) {
+        while self.lines.len() > self.size
+            && let Some((seq, _)) = self.lines.pop_first()
+        {
+            self.start = seq;
+        }
+        let messages = self.lines.values().map(|line| line.message.clone()).collect();
+        let Self { mark, own, .. } = *self;
+        self.shown.send_replace(Loaded {
+            messages,
+            mark,
+            own,
+            has_older: self.has_older(),
+            is_loading: false,
+            error: None,
+        });
+        self.save_at.get_or_insert(Instant::now() + SAVE_AFTER);
+    }
+
+    fn save(&mut self) {
+        let loaded = self.shown.borrow();
+        let newest = &loaded.messages[loaded.messages.len().saturating_sub(TIMELINE_PAGE)..];
+        if self.save_at.take().is_some() {
+            let _ = self.session.folder.put(&key(self.channel), &(loaded.own.0, newest)); // it is only a copy
+        }
+    }
+
+    async fn load_older(&mut self) -> Result<()> {
+        let wanted = self.lines.len() + TIMELINE_PAGE;
+        for _ in 0..PAGES_AT_ONCE {
+            if self.lines.len() >= wanted || self.start <= self.floor {
+                break;
+            }
+            let after = Seq(self.start.0.saturating_sub(PAGE_EVENTS.into())).max(self.floor);
+            self.load_between(after, self.start).await?;
+            self.start = after;
+        }
+        self.size = self
+            .size
+            .max(self.lines.len() + TIMELINE_SIZE)
+            .min(TIMELINE_SIZE_MAX + PAGES_AT_ONCE * PAGE_EVENTS as usize);
+        Ok(())
+    }
+
+    /// A page ends early if its events are long.
+    async fn load_between(&mut self, mut after: Seq, last: Seq) -> Result<()> {
+        while after < last {
+            let limit = (last.0 - after.0) as u16;
+            let page = self.session.client.fetch_current(
+                self.channel,
+                Cursor::after(after),
+                limit,
+                Freshness::AtLeast(last),
+            );
+            let page = match page.await {
+                Err(Error::Reset { floor, .. }) if floor > after.next() => {
+                    self.floor = Seq(floor.0 - 1);
+                    after = self.floor;
+                    continue;
+                }
+                page => page?,
+            };
+            after = page.events.last().map_or(last, |event| event.seq.max(after.next()));
+            let mut messages = page.messages;
+            for event in page.events {
+                messages += u64::from(event.counts_as_message());
+                self.passed(&event, messages);
+                let change = page.changes.iter().find(|change| change.seq == event.seq);
+                self.add(event, change, page.head).await?;
+            }
+        }
+        Ok(())
+    }
+
+    fn passed(&mut self, event: &Event, messages: u64) {
+        if event.seq > self.mark.seq {
+            self.mark = Mark { seq: event.seq, messages };
+        }
+        if self.session.has_sent(event) {
+            self.own = self.own.max(event.seq);
+        }
+    }
+
+    async fn receive(&mut self, event: Event, messages: u64, state: ContentState) -> Result<()> {
+        let change = EventChange { state, ..EventChange::default() };
+        self.add(event.clone(), Some(&change), event.seq).await?;
+        match event.attributes.as_ref().target() {
+            Some(target) => self.change(target, &event, state).await?,
+            None if event.kind == EventKind::RELAY => self.read_again().await?,
+            None => {}
+        }
+        self.passed(&event, messages);
+        Ok(())
+    }
+
+    /// Applies an edit, a deletion or a reaction.
+    async fn change(&mut self, target: Seq, event: &Event, state: ContentState) -> Result<()> {
+        let Some(line) = self.lines.get(&target).filter(|line| line.as_of < event.seq) else { return Ok(()) };
+        if self.channel.is_encrypted() && event.kind != EventKind::DELETE {
+            return self.add(line.event.clone(), None, event.seq).await;
+        }
+        let is_own = self.sender(event.sender).await?.id == self.session.user.to_string();
+        let Some(Line { message, .. }) = self.lines.get_mut(&target) else { return Ok(()) };
+        match event.kind {
+            EventKind::DELETE => message.erase(),
+            EventKind::EDIT if state != ContentState::Erased => {
+                (message.text, message.is_edited) = (String::from_utf8_lossy(&event.body).into(), true);
+            }
+            EventKind::REACTION => throng_wire::Reaction::decode(&event.body)
+                .into_iter()
+                .for_each(|it| message.react(it, is_own)),
+            _ => {}
+        }
+        Ok(())
+    }
+
+    /// Decrypts the messages that could not be read, because keys may have arrived.
+    async fn read_again(&mut self) -> Result<()> {
+        let unread = self.lines.values().filter(|line| line.message.kind == MessageKind::Unreadable);
+        for (event, as_of) in Vec::from_iter(unread.map(|line| (line.event.clone(), line.as_of))) {
+            self.add(event, None, as_of).await?;
+        }
+        Ok(())
+    }
+
+    /// Adds the line of an event, if it has one.
+    async fn add(&mut self, event: Event, change: Option<&EventChange>, as_of: Seq) -> Result<()> {
+        let is_encrypted = self.channel.is_encrypted();
+        let (mut read, mut reactions, mut reader_changes) = (None, Vec::new(), Vec::new());
+        if is_encrypted {
+            let encryption = self.session.encryption().await?;
+            read = encryption.read(self.channel, &event).await?;
+            let device = encryption.device().await;
+            reactions = device.reactions(self.channel, event.seq)?;
+            reader_changes =
+                device.reader_changes(self.channel, event.seq)?.into_iter().map(Into::into).collect();
+        }
+        let kind = match event.kind {
+            EventKind::MESSAGE => Message::kind_of(event.attributes.as_ref(), is_encrypted),
+            EventKind::JOINED => MessageKind::Joined,
+            EventKind::LEFT => MessageKind::Left,
+            _ if reader_changes.is_empty() => return Ok(()),
+            _ => MessageKind::Readers,
+        };
+        let sender = self.sender(event.sender).await?;
+        let is_own = sender.id == self.session.user.to_string();
+        let mut message = Message { reader_changes, ..Message::of(&event, kind, sender, is_own) };
+        let state = change.map_or(ContentState::Sent, |change| change.state);
+        match (kind, read) {
+            (MessageKind::Joined | MessageKind::Left, _) => {
+                if let Some(Membership { member, .. }) = Membership::decode(&event.body) {
+                    message.subject = Some(self.sender(member).await?);
+                }
+            }
+            (MessageKind::Readers, _) => {}
+            _ if state == ContentState::Erased => message.erase(),
+            (MessageKind::Call, _) => {}
+            (_, Some(read)) => set_decrypted(&mut message, read, &reactions),
+            (_, None) => {
+                message.set_content(event.attributes.as_ref(), &event.body);
+                message.is_edited = state == ContentState::Edited;
+                message.reactions =
+                    change.iter().flat_map(|change| &change.reactions).map(Into::into).collect();
+            }
+        }
+        self.lines.insert(event.seq, Line { event, as_of, message });
+        Ok(())
+    }
+
+    /// One request names a member and the next 199.
+    async fn sender(&mut self, member: MemberNo) -> Result<Person> {
+        if self.senders.len() > SENDERS_MAX || self.named_at.elapsed() > NAMES_LIFE {
+            (self.senders, self.named_at) = (HashMap::new(), Instant::now());
+        }
+        if !self.senders.contains_key(&member) {
+            let members = self.session.members(self.channel, member.0.saturating_sub(1), true).await?;
+            self.senders.extend(members.into_iter().map(|it| (MemberNo(it.number), it.person)));
+        }
+        Ok(self.senders.entry(member).or_default().clone())
+    }
+}
+
+impl Drop for Window {
+    fn drop(&mut self) {
+        self.save();
+    }
+}
+
+fn set_decrypted(
+    message: &mut Message,
+    read: std::result::Result<Decrypted, Unreadable>,
+    reactions: &[throng_wire::ReactionCount],
+) {
+    // The signature proves the sender. A server that names another one lies.
+    let is_proven =
+        |read: &Decrypted| message.sender.id.is_empty() || read.sender.to_string() == message.sender.id;
+    match read.and_then(|read| if is_proven(&read) { Ok(read) } else { Err(Unreadable::Untrusted) }) {
+        Ok(Decrypted { sender, content }) => {
+            message.sender.id = sender.to_string();
+            message.set_content(content.attributes.as_ref(), &content.body);
+            message.is_edited = content.kind == EventKind::EDIT;
+            message.reactions = reactions.iter().map(Into::into).collect();
+        }
+        Err(Unreadable::Erased) => message.erase(),
+        Err(reason) => (message.kind, message.text) = (MessageKind::Unreadable, reason.to_string()),
+    }
+}

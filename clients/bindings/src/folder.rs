@@ -1,0 +1,75 @@
+//! The files of one login.
+//!
+//! ```text
+//!   throng/app.db      the login, the outbox, and what screens have last shown, as JSON
+//!   throng/store.db    the counter of message ids, the send in progress, and the gateways
+//!   throng/keys.db     the keys and the plaintext of encrypted chats
+//!   throng/outbox/ID/  copies of the files of an unsent message
+//! ```
+
+use std::fs::{self, DirBuilder};
+use std::io;
+use std::os::unix::fs::DirBuilderExt;
+use std::path::{Path, PathBuf};
+use std::sync::Mutex;
+
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use throng_client::encryption::{FileVault, Vault};
+
+use crate::error::{Result, ThrongError};
+use crate::runtime::lock;
+
+pub(crate) struct Folder {
+    path: PathBuf,
+    /// `None` once it is closed. It locks the folder against other clients.
+    rows: Mutex<Option<FileVault>>,
+}
+
+impl Folder {
+    pub(crate) fn open(parent: &str) -> Result<Self> {
+        let path = std::path::absolute(Path::new(parent).join("throng"))?;
+        let created = DirBuilder::new().recursive(true).mode(0o700).create(&path);
+        created.map_err(|error| io::Error::other(format!("{}: {error}", path.display())))?;
+        let rows = Mutex::new(Some(FileVault::open(path.join("app.db"))?));
+        Ok(Self { path, rows })
+    }
+
+    pub(crate) fn file(&self, name: &str) -> PathBuf {
+        self.path.join(name)
+    }
+
+    /// The rows whose keys begin with a text, in the order of their keys.
+    pub(crate) fn all<T: DeserializeOwned>(&self, prefix: &str) -> Result<Vec<T>> {
+        let rows =
+            lock(&self.rows).as_ref().ok_or(ThrongError::Closed)?.scan(prefix.as_bytes(), &[], usize::MAX)?;
+        rows.iter().map(|(_, row)| Ok(serde_json::from_slice(row).map_err(io::Error::from)?)).collect()
+    }
+
+    pub(crate) fn get<T: DeserializeOwned>(&self, key: &str) -> Result<Option<T>> {
+        Ok(self.all(key)?.pop())
+    }
+
+    /// Returns when the row is on disk.
+    pub(crate) fn put(&self, key: &str, value: &impl Serialize) -> Result<()> {
+        self.write(key, Some(serde_json::to_vec(value).map_err(io::Error::from)?))
+    }
+
+    pub(crate) fn delete(&self, key: &str) -> Result<()> {
+        self.write(key, None)
+    }
+
+    fn write(&self, key: &str, row: Option<Vec<u8>>) -> Result<()> {
+        Ok(lock(&self.rows).as_mut().ok_or(ThrongError::Closed)?.write([(key.into(), row)].into())?)
+    }
+
+    pub(crate) fn close(&self) {
+        lock(&self.rows).take();
+    }
+
+    /// Deletes all files.
+    pub(crate) fn erase(&self) -> Result<()> {
+        self.close();
+        Ok(fs::remove_dir_all(&self.path)?)
+    }
+}

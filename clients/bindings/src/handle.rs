@@ -1,0 +1,55 @@
+//! What the app's objects hold of a login.
+
+use std::sync::Arc;
+
+use crate::error::{Result, ThrongError};
+use crate::feed::Feeds;
+use crate::folder::Folder;
+use crate::options::Options;
+use crate::outbox::Outbox;
+use crate::runtime;
+use crate::session::{Login, Session, TokenSource};
+
+/// The session ends with the last object that has this. Its own tasks hold only its parts.
+pub(crate) struct Handle {
+    pub(crate) session: Arc<Session>,
+    pub(crate) outbox: Arc<Outbox>,
+    pub(crate) feeds: Feeds,
+}
+
+impl Drop for Handle {
+    fn drop(&mut self) {
+        self.session.end(ThrongError::Closed);
+    }
+}
+
+impl Handle {
+    pub(crate) async fn open(
+        options: Options,
+        folder: Folder,
+        login: Login,
+        source: Option<Arc<dyn TokenSource>>,
+    ) -> Result<Arc<Self>> {
+        let session = Session::open(options, folder, login, source).await?;
+        let outbox = Outbox::open(&session).inspect_err(|error| session.end(error.clone()))?;
+        Ok(Arc::new(Self { session, outbox, feeds: Feeds::default() }))
+    }
+
+    /// Does the work of a call from the app, until it is done or the session ends.
+    pub(crate) async fn run<T, F>(&self, work: impl FnOnce(Arc<Session>) -> F) -> Result<T>
+    where
+        T: Send + 'static,
+        F: Future<Output = Result<T>> + Send + 'static,
+    {
+        let session = Arc::clone(&self.session);
+        let work = work(Arc::clone(&session));
+        runtime::run(async move {
+            tokio::select! {
+                biased;
+                error = session.ended() => Err(error),
+                result = work => result,
+            }
+        })
+        .await
+    }
+}

@@ -1,0 +1,62 @@
+//! Limits and delays.
+
+use std::time::Duration;
+
+/// Pause after a temporary failure. A new connection ends it early.
+pub(crate) const RETRY_AFTER: Duration = Duration::from_secs(3);
+
+/// How long an app that goes to the background stays connected for unsent messages. iOS gives it five seconds.
+pub(crate) const BACKGROUND_WAIT: Duration = Duration::from_secs(4);
+
+/// How long a call that needs a session waits for one.
+pub(crate) const SESSION_WAIT: Duration = Duration::from_secs(30);
+
+/// Unsent messages of all chats.
+pub(crate) const UNSENT_MAX: usize = 1_000;
+
+/// Sent messages that stay in the outbox until timelines have their events.
+pub(crate) const SENT_KEPT: usize = 16;
+
+/// How often the outbox looks whether a send of the last run has been answered.
+pub(crate) const ANSWER_POLL: Duration = Duration::from_millis(100);
+
+/// Messages that a timeline loads at once, and that it keeps on disk.
+pub(crate) const TIMELINE_PAGE: usize = 50;
+
+/// Events that it asks for at once, and how many times, to find that many.
+pub(crate) const PAGE_EVENTS: u16 = 100;
+pub(crate) const PAGES_AT_ONCE: usize = 10;
+
+/// Messages of a timeline at first, and at most. Each state is copied into the app's language.
+pub(crate) const TIMELINE_SIZE: usize = 500;
+pub(crate) const TIMELINE_SIZE_MAX: usize = 5_000;
+
+/// Profiles of senders that a timeline remembers.
+pub(crate) const SENDERS_MAX: usize = 10_000;
+
+/// A timeline is written to disk this long after a change.
+pub(crate) const SAVE_AFTER: Duration = Duration::from_secs(1);
+
+/// Least time between two requests for the list of chats.
+pub(crate) const LIST_REFRESH: Duration = Duration::from_secs(1);
+
+/// The inbox learns of an event after the sessions do, so the list is loaded once more this long after a change.
+pub(crate) const INBOX_LAG: Duration = Duration::from_secs(2);
+
+/// Rows of the list of chats.
+pub(crate) const LIST_ROWS_MAX: usize = 5_000;
+
+/// Changes of the inbox that wait for a list. One that falls further behind is loaded again.
+pub(crate) const INBOX_CHANGES_MAX: usize = 256;
+
+/// Characters of a message that a row of the list shows.
+pub(crate) const PREVIEW_CHARS: usize = 200;
+
+/// After this time, the next message has its sender's present name.
+pub(crate) const NAMES_LIFE: Duration = Duration::from_secs(300);
+
+/// How long a start waits for the app's token source, if it has the token of the last run.
+pub(crate) const TOKEN_WAIT: Duration = Duration::from_secs(1);
+
+/// How long a process that exits waits for the SDK's thread.
+pub(crate) const EXIT_WAIT: Duration = Duration::from_secs(5);

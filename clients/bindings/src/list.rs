@@ -1,0 +1,291 @@
+//! The list of chats.
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+use throng_wire::frame::SyncEntry;
+use throng_wire::{ChannelId, ChannelSettings, Seq};
+use tokio::sync::{Mutex, Notify, watch};
+use tokio::time::{Instant, sleep_until};
+
+use crate::error::{Result, ThrongError, id};
+use crate::handle::Handle;
+use crate::limits::{INBOX_LAG, LIST_REFRESH, LIST_ROWS_MAX, PREVIEW_CHARS};
+use crate::people::Person;
+use crate::runtime::Task;
+use crate::session::Session;
+
+/// The key of the first rows in the folder.
+const CHATS: &str = "chats";
+
+/// A chat with all that its row shows.
+#[derive(Clone, Debug, PartialEq, uniffi::Record, Serialize, Deserialize)]
+pub struct ChatRow {
+    pub id: String,
+    /// The name of a group, or the display name of the other user. It is empty if there is none.
+    pub title: String,
+    /// The other user of a direct chat. In an encrypted one, it is missing until the keys have confirmed it.
+    pub peer: Option<Person>,
+    pub is_encrypted: bool,
+    /// The beginning of the newest message. It may be empty if other events have followed it, or if it cannot be read yet.
+    pub preview: String,
+    /// When the newest event was stored, in Unix milliseconds.
+    pub time_ms: u64,
+    pub unread: u64,
+    /// Unread messages that mention the user.
+    pub mentions: u64,
+    pub is_archived: bool,
+}
+
+/// The list of chats at one moment. With `is_loading` or an `error`, the rows are those that were known before.
+#[derive(Clone, Debug, PartialEq, uniffi::Record)]
+pub struct ChatListState {
+    /// Newest first, without the chats that the user has left.
+    pub rows: Vec<ChatRow>,
+    /// The chats that strangers have begun, and that the user has neither accepted nor declined. They have no preview or time.
+    pub requests: Vec<ChatRow>,
+    /// Whether the user has older chats.
+    pub has_more: bool,
+    pub is_loading: bool,
+    /// Why the list is not up to date. It tries again by itself.
+    pub error: Option<ThrongError>,
+}
+
+/// A stream of the list of chats.
+#[derive(uniffi::Object)]
+pub struct ChatList {
+    states: Mutex<watch::Receiver<ChatListState>>,
+    more: Arc<Notify>,
+    _task: Task,
+    _handle: Arc<Handle>,
+}
+
+#[uniffi::export]
+impl ChatList {
+    /// Returns the present state at first, and then waits for a change. A slow reader skips states. Once the client has ended, it
+    /// returns nothing.
+    pub async fn next(&self) -> Option<ChatListState> {
+        let mut states = self.states.lock().await;
+        states.changed().await.ok()?;
+        Some(states.borrow_and_update().clone())
+    }
+
+    /// Adds the next 50 chats.
+    pub fn load_more(&self) {
+        self.more.notify_one();
+    }
+}
+
+impl ChatList {
+    pub(crate) fn open(handle: Arc<Handle>) -> Result<Arc<Self>> {
+        let session = &handle.session;
+        let rows = session.folder.get(CHATS).ok().flatten().unwrap_or_default(); // it is only a copy
+        let (state, mut states) = watch::channel(ChatListState {
+            rows,
+            requests: Vec::new(),
+            has_more: false,
+            is_loading: true,
+            error: None,
+        });
+        states.mark_changed();
+        let more = Arc::new(Notify::new());
+        let loader = Loader { session: Arc::clone(session), state, next: None, is_loaded: false };
+        let _task = session.spawn_owned(loader.run(Arc::clone(&more)))?;
+        Ok(Arc::new(Self { states: states.into(), more, _task, _handle: handle }))
+    }
+}
+
+/// The answer of `GET /v1/inbox` or `GET /v1/requests`.
+#[derive(Deserialize)]
+struct Page {
+    channels: Vec<Item>,
+    #[serde(default)]
+    people: Vec<Person>,
+    next: Option<String>,
+}
+
+#[derive(Deserialize)]
+struct Item {
+    id: String,
+    name: Option<String>,
+    peer: Option<String>,
+    newest: Option<Event>,
+    unread: u64,
+    mentions: u64,
+    /// Only the first chats have their last events.
+    #[serde(default)]
+    events: Vec<Event>,
+    archived: bool,
+    has_left: bool,
+}
+
+#[derive(Deserialize)]
+struct Event {
+    seq: u64,
+    ts: u64,
+    kind: String,
+    text: Option<String>,
+    state: Option<String>,
+}
+
+struct Loader {
+    session: Arc<Session>,
+    state: watch::Sender<ChatListState>,
+    /// The cursor after the last row.
+    next: Option<String>,
+    is_loaded: bool,
+}
+
+impl Loader {
+    async fn run(mut self, more: Arc<Notify>) -> Result<()> {
+        let mut changes = self.session.inbox.subscribe();
+        let mut refresh_at = Some(Instant::now());
+        let mut earliest = Instant::now();
+        let mut settled_at = earliest + INBOX_LAG;
+        loop {
+            tokio::select! {
+                () = sleep_until(refresh_at.unwrap_or(earliest)), if refresh_at.is_some() => {
+                    let began = Instant::now();
+                    refresh_at = match self.load(None).await {
+                        true => Some(settled_at).filter(|at| began < *at),
+                        false => Some(Instant::now()),
+                    };
+                    earliest = Instant::now() + LIST_REFRESH;
+                }
+                () = more.notified(), if self.next.is_some() => {
+                    self.state.send_modify(|state| state.is_loading = true);
+                    // After a restore, the cursor is refused.
+                    if !self.load(self.next.clone()).await {
+                        (self.is_loaded, refresh_at) = (false, Some(earliest));
+                    }
+                }
+                change = changes.recv() => {
+                    if let Ok(Some(entry)) = change {
+                        self.state.send_if_modified(|state| apply(&entry, &mut state.rows));
+                    }
+                    (refresh_at, settled_at) = (Some(earliest), Instant::now() + INBOX_LAG);
+                }
+            }
+        }
+    }
+
+    /// Loads the first page or the one after a cursor. Returns whether that has worked.
+    async fn load(&mut self, cursor: Option<String>) -> bool {
+        let failed =
+            |error| self.state.send_modify(|state| (state.is_loading, state.error) = (false, Some(error)));
+        let both = async { tokio::try_join!(self.page(cursor.as_deref()), self.requests()) };
+        let Some(((page, next), requests)) = self.session.attempt(both, failed).await else { return false };
+        let mut rows = self.state.borrow().rows.clone();
+        if cursor.is_some() {
+            let older =
+                Vec::from_iter(page.into_iter().filter(|row| rows.iter().all(|known| known.id != row.id)));
+            rows.extend(older);
+            self.next = next;
+        } else {
+            if !rows.starts_with(&page) || page.is_empty() {
+                let _ = self.session.folder.put(CHATS, &page); // it is only a copy
+            }
+            // If the page ends with a chat that has moved, others that have may lie behind it.
+            let joins = page.last().is_some_and(|last| {
+                rows.iter().any(|row| (&row.id, row.time_ms) == (&last.id, last.time_ms))
+            });
+            if !self.is_loaded || !joins || next.is_none() {
+                (rows, self.next) = (Vec::new(), next);
+            }
+            rows.retain(|known| page.iter().all(|row| row.id != known.id));
+            rows.splice(..0, page);
+        }
+        self.is_loaded = true;
+        self.next.take_if(|_| rows.len() >= LIST_ROWS_MAX);
+        rows.truncate(LIST_ROWS_MAX);
+        let new =
+            ChatListState { rows, requests, has_more: self.next.is_some(), is_loading: false, error: None };
+        self.state.send_if_modified(|state| std::mem::replace(state, new) != *state);
+        true
+    }
+
+    async fn page(&self, cursor: Option<&str>) -> Result<(Vec<ChatRow>, Option<String>)> {
+        let cursor = cursor.map(|cursor| format!("?cursor={cursor}")).unwrap_or_default();
+        let Page { channels, people, next } = self.session.get(&format!("/v1/inbox{cursor}")).await?;
+        let mut rows = Vec::new();
+        for item in channels.into_iter().filter(|item| !item.has_left) {
+            rows.push(self.row(item, &people).await?);
+        }
+        rows.sort_by_key(|row| std::cmp::Reverse(row.time_ms)); // the inbox has the order in which shards have reported
+        Ok((rows, next))
+    }
+
+    /// The inbox leaves these out. Only a new one needs further requests, for its name.
+    async fn requests(&self) -> Result<Vec<ChatRow>> {
+        let Page { channels, .. } = self.session.get("/v1/requests").await?;
+        let mut rows = Vec::new();
+        for mut item in channels {
+            let known = self.state.borrow().requests.iter().find(|row| row.id == item.id).cloned();
+            if let Some(known) = known {
+                rows.push(ChatRow { unread: item.unread, mentions: item.mentions, ..known });
+                continue;
+            }
+            let channel = id(&item.id)?;
+            // Without a name, the request is still shown.
+            let members = self.session.members(channel, 0, false).await.unwrap_or_default();
+            let settings = self.session.client.settings(channel).await.ok();
+            item.name = settings.map(|it| ChannelSettings::read(it.settings.as_ref()).name.into());
+            rows.push(
+                self.row(item, &Vec::from_iter(members.into_iter().map(|member| member.person))).await?,
+            );
+        }
+        Ok(rows)
+    }
+
+    async fn row(&self, mut item: Item, people: &[Person]) -> Result<ChatRow> {
+        let channel: ChannelId = id(&item.id)?;
+        let mut events = item.events.iter().chain(&item.newest);
+        let message =
+            events.rfind(|event| event.kind == "message" && event.state.as_deref() != Some("erased"));
+        let mut preview = message.and_then(|message| message.text.clone()).unwrap_or_default();
+        if channel.is_encrypted() {
+            // The server's word does not count next to a lock.
+            (item.peer, preview) =
+                self.decrypted(channel, message.map(|it| Seq(it.seq))).await.unwrap_or_default();
+        }
+        let peer = item.peer.map(|peer| self.session.person(&peer, people));
+        let name = item.name.filter(|_| !channel.is_direct());
+        Ok(ChatRow {
+            title: peer.as_ref().map(|peer| peer.display_name.clone()).or(name).unwrap_or_default(),
+            id: item.id,
+            peer,
+            is_encrypted: channel.is_encrypted(),
+            preview: preview.chars().take(PREVIEW_CHARS).collect(),
+            time_ms: item.newest.map_or(0, |newest| newest.ts),
+            unread: item.unread,
+            mentions: item.mentions,
+            is_archived: item.archived,
+        })
+    }
+
+    /// The other user of an encrypted chat, and the beginning of a message if the device has decrypted it.
+    async fn decrypted(&self, channel: ChannelId, seq: Option<Seq>) -> Result<(Option<String>, String)> {
+        let encryption = self.session.encryption().await?;
+        let mut device = encryption.device().await;
+        let peer = device.peer(channel).await?.map(|peer| peer.to_string());
+        let Some(seq) = seq else { return Ok((peer, String::new())) };
+        if device.cursor(channel)? + 1 == seq.0 {
+            let _ = device.update(channel).await; // a new message; a longer past is left to the device's upkeep
+        }
+        let body = device.message(channel, seq)?.map(|message| message.content.body).unwrap_or_default();
+        Ok((peer, String::from_utf8_lossy(&body).into()))
+    }
+}
+
+/// Updates the numbers of a row at once, and also those of rows below the first page. Returns whether anything has changed.
+fn apply(entry: &SyncEntry, rows: &mut Vec<ChatRow>) -> bool {
+    let id = entry.channel.to_string();
+    if entry.has_left {
+        return rows.extract_if(.., |row| row.id == id).count() > 0;
+    }
+    let Some(row) = rows.iter_mut().find(|row| row.id == id) else { return false };
+    let old = row.clone();
+    (row.unread, row.mentions) = (entry.unread(), entry.mentions);
+    row.is_archived = entry.flags.is_archived;
+    *row != old
+}

@@ -1,0 +1,331 @@
+//! What the user has written and the server has not stored yet.
+//!
+//! The outbox of `throng-client` takes finished bytes. A file must be uploaded first, and encryption needs the members' present
+//! keys, so messages wait here, and each chat hands over one at a time (`sender.rs`).
+
+mod sender;
+
+use std::collections::HashSet;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex};
+use std::time::UNIX_EPOCH;
+
+use serde::{Deserialize, Serialize};
+use throng_wire::attributes::File;
+use throng_wire::limits::FILES_MAX;
+use throng_wire::{
+    Action, Attributes, Cause, ChannelId, Content, EventKind, MemberNo, Reaction, Seq, varint,
+};
+use tokio::sync::watch;
+
+use crate::error::{Result, ThrongError, id};
+use crate::limits::{SENT_KEPT, UNSENT_MAX};
+use crate::session::Session;
+
+/// A file to send. The outbox copies it, so the app may delete it afterwards.
+#[derive(Clone, Debug, uniffi::Record)]
+pub struct Attachment {
+    pub path: String,
+    /// Whether a picture keeps every byte. Otherwise the server removes its metadata, such as the position, and makes a thumbnail.
+    /// It cannot do that in an encrypted chat, so there the app must remove the metadata, and set this.
+    #[uniffi(default = false)]
+    pub as_file: bool,
+}
+
+/// A message to send.
+#[derive(Clone, Debug, Default, uniffi::Record)]
+pub struct Draft {
+    /// The web app reads it as Markdown.
+    #[uniffi(default = "")]
+    pub text: String,
+    /// At most ten.
+    #[uniffi(default = [])]
+    pub files: Vec<Attachment>,
+    /// The `seq` of the message that it answers.
+    #[uniffi(default = None)]
+    pub reply_to: Option<u64>,
+    /// The `seq` of the first message of its thread.
+    #[uniffi(default = None)]
+    pub thread: Option<u64>,
+    /// The numbers of the members whom it mentions. 0 stands for everyone.
+    #[uniffi(default = [])]
+    pub mentions: Vec<u32>,
+}
+
+/// What an unsent message does.
+#[derive(Clone, Copy, Debug, PartialEq, uniffi::Enum, Serialize, Deserialize)]
+pub enum SendKind {
+    Message,
+    Edit,
+    Deletion,
+    Reaction,
+    ReactionRemoval,
+}
+
+/// A message, or a change of one, that the server has not stored yet.
+#[derive(Clone, Debug, PartialEq, uniffi::Record)]
+pub struct Unsent {
+    pub id: u64,
+    pub kind: SendKind,
+    /// The `seq` of the message that it changes.
+    pub target: Option<u64>,
+    /// The text, or the emoji of a reaction.
+    pub text: String,
+    /// The paths of the outbox's copies of its files.
+    pub files: Vec<String>,
+    /// How much of those has been uploaded, from 0 to 1.
+    pub progress: f64,
+    /// Why it was not sent. It then stays until the app retries or discards it, and later messages go ahead.
+    pub failure: Option<ThrongError>,
+}
+
+/// A row of the outbox.
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct Entry {
+    id: u64,
+    channel: String,
+    kind: SendKind,
+    target: Option<u64>,
+    text: String,
+    reply_to: Option<u64>,
+    thread: Option<u64>,
+    mentions: Vec<u32>,
+    files: Vec<Copy>,
+    /// Set once the server may have it: any event of this device after this number is this entry's.
+    after: Option<u64>,
+    failure: Option<ThrongError>,
+    #[serde(skip)]
+    progress: f64,
+    /// Its event, once it is stored. It is then only in memory.
+    #[serde(skip)]
+    seq: Option<u64>,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+struct Copy {
+    /// Below the folder, whose own path changes when iOS updates an app.
+    path: String,
+    as_file: bool,
+    /// The upload that has begun, as JSON.
+    upload: Option<String>,
+}
+
+impl Entry {
+    pub(crate) fn new(channel: ChannelId, kind: SendKind, target: Option<u64>, draft: &Draft) -> Self {
+        let Draft { text, reply_to, thread, mentions, .. } = draft.clone();
+        let channel = channel.to_string();
+        let files = Vec::new();
+        Self {
+            id: 0,
+            channel,
+            kind,
+            target,
+            text,
+            reply_to,
+            thread,
+            mentions,
+            files,
+            after: None,
+            failure: None,
+            progress: 0.0,
+            seq: None,
+        }
+    }
+
+    fn key(&self) -> String {
+        format!("outbox/{:020}", self.id)
+    }
+
+    fn is_waiting(&self) -> bool {
+        self.failure.is_none() && self.seq.is_none()
+    }
+
+    /// Refuses what the server would refuse in any chat.
+    fn content(&self, files: &[File]) -> Result<Content> {
+        if [self.target, self.reply_to, self.thread]
+            .iter()
+            .flatten()
+            .any(|seq| !(1..=varint::MAX).contains(seq))
+        {
+            return Err(Cause::EventNumber.into());
+        }
+        let target = Seq(self.target.unwrap_or_default());
+        let content = match self.kind {
+            SendKind::Message => {
+                let attributes = self.attributes(files).map_err(|_| Cause::Attributes)?;
+                Content { kind: EventKind::MESSAGE, attributes, body: self.text.clone().into() }
+            }
+            SendKind::Edit => Content::edit(target, self.text.clone()),
+            SendKind::Deletion => Content::deletion(target),
+            SendKind::Reaction | SendKind::ReactionRemoval => Content::reaction(
+                target,
+                Reaction { is_added: self.kind == SendKind::Reaction, emoji: &self.text },
+            ),
+        };
+        Action::read(content.kind, content.attributes.as_ref(), &content.body)?;
+        Ok(content)
+    }
+
+    fn attributes(
+        &self,
+        files: &[File],
+    ) -> std::result::Result<Attributes, throng_wire::attributes::AttributesError> {
+        let mut all =
+            Attributes::NONE.with_mentions(&Vec::from_iter(self.mentions.iter().copied().map(MemberNo)))?;
+        if let Some(seq) = self.reply_to {
+            all = all.with_reply_to(Seq(seq))?;
+        }
+        if let Some(seq) = self.thread {
+            all = all.with_thread(Seq(seq))?;
+        }
+        if files.is_empty() { Ok(all) } else { all.with_files(files) }
+    }
+}
+
+pub(crate) struct Outbox {
+    session: Arc<Session>,
+    /// In the order of their ids.
+    pub(crate) entries: watch::Sender<Vec<Entry>>,
+    /// The chats that have a sender.
+    senders: Mutex<HashSet<ChannelId>>,
+    /// Held while files are copied, so that a later text does not overtake them.
+    entrance: tokio::sync::Mutex<()>,
+}
+
+impl Outbox {
+    /// Continues with what the last run has left.
+    pub(crate) fn open(session: &Arc<Session>) -> Result<Arc<Self>> {
+        let folder = &session.folder;
+        let entries: Vec<Entry> = folder.all("outbox/")?;
+        // A run may have ended between the copies and their row.
+        for copies in std::fs::read_dir(folder.file("outbox")).into_iter().flatten().flatten() {
+            if !entries.iter().any(|entry| folder.file(&entry.key()) == copies.path()) {
+                std::fs::remove_dir_all(copies.path())?;
+            }
+        }
+        let channels = entries.iter().map(|entry| id(&entry.channel)).collect::<Result<Vec<_>>>()?;
+        let (session, entries) = (Arc::clone(session), watch::Sender::new(entries));
+        let outbox =
+            Arc::new(Self { session, entries, senders: Mutex::default(), entrance: Default::default() });
+        channels.into_iter().try_for_each(|channel| outbox.send_in(channel)).map(|()| outbox)
+    }
+
+    /// Waits until every message is stored or has failed.
+    pub(crate) async fn idle(&self) {
+        let _ = self.entries.subscribe().wait_for(|entries| !entries.iter().any(Entry::is_waiting)).await;
+    }
+
+    fn get(&self, id: u64) -> Result<Entry> {
+        let found = self.entries.borrow().iter().find(|entry| entry.id == id && entry.seq.is_none()).cloned();
+        found.ok_or_else(|| {
+            ThrongError::invalid("The outbox has no such message. It may have been sent or discarded.")
+        })
+    }
+
+    pub(crate) async fn enqueue(self: &Arc<Self>, mut entry: Entry, files: &[Attachment]) -> Result<u64> {
+        entry.content(&[])?;
+        if files.len() > FILES_MAX {
+            return Err(Cause::TooManyFiles.into());
+        }
+        if entry.kind == SendKind::Message && entry.text.is_empty() && files.is_empty() {
+            return Err(ThrongError::invalid("The message is empty. Give it a text or a file."));
+        }
+        let _entrance = self.entrance.lock().await;
+        if self.entries.borrow().len() >= UNSENT_MAX {
+            return Err(ThrongError::unavailable(
+                "The outbox is full. Wait for a connection, or discard failed messages.",
+            ));
+        }
+        let now_us = UNIX_EPOCH.elapsed().unwrap_or_default().as_micros() as u64;
+        entry.id = self.entries.borrow().last().map_or(now_us, |last| now_us.max(last.id + 1));
+        for (index, Attachment { path: from, as_file }) in files.iter().enumerate() {
+            let name = Path::new(from).file_name().unwrap_or_default().to_string_lossy();
+            let path = format!("{}/{index}/{name}", entry.key());
+            let copied = copy(Path::new(from), self.session.folder.file(&path)).await;
+            copied.map_err(|error| {
+                ThrongError::invalid(format!("{from:?} cannot be copied: {error}. Give the path of a file."))
+            })?;
+            entry.files.push(Copy { path, as_file: *as_file, upload: None });
+        }
+        self.session.folder.put(&entry.key(), &entry)?;
+        let (number, channel) = (entry.id, id(&entry.channel)?);
+        self.entries.send_modify(|entries| entries.push(entry));
+        self.send_in(channel).map(|()| number)
+    }
+
+    pub(crate) fn retry(self: &Arc<Self>, number: u64) -> Result<()> {
+        self.update(number, |entry| entry.failure = None)?;
+        self.send_in(id(&self.get(number)?.channel)?)
+    }
+
+    pub(crate) fn discard(&self, id: u64) -> Result<()> {
+        let entry = self.get(id)?;
+        if entry.after.is_some() {
+            return Err(ThrongError::invalid(
+                "The server may have this message already. Delete it once it is sent.",
+            ));
+        }
+        self.remove(&entry, None)
+    }
+
+    /// Changes an entry, on disk first.
+    fn update(&self, id: u64, change: impl FnOnce(&mut Entry)) -> Result<()> {
+        let mut entry = self.get(id)?;
+        change(&mut entry);
+        self.session.folder.put(&entry.key(), &entry)?;
+        self.modify(id, |old| *old = entry);
+        Ok(())
+    }
+
+    /// Changes an entry in memory.
+    fn modify(&self, id: u64, change: impl FnOnce(&mut Entry)) {
+        self.entries.send_modify(|entries| _ = entries.iter_mut().find(|entry| entry.id == id).map(change));
+    }
+
+    /// Deletes an entry from the disk. If it has an event, timelines show it until that arrives.
+    fn remove(&self, entry: &Entry, seq: Option<Seq>) -> Result<()> {
+        self.session.folder.delete(&entry.key())?;
+        let _ = std::fs::remove_dir_all(self.session.folder.file(&entry.key())); // or at the next start
+        self.modify(entry.id, |entry| entry.seq = seq.map(|seq| seq.0));
+        self.entries.send_modify(|entries| {
+            entries.retain(|other| other.id != entry.id || seq.is_some());
+            let mut excess =
+                entries.iter().filter(|entry| entry.seq.is_some()).count().saturating_sub(SENT_KEPT);
+            entries.retain(|entry| {
+                let goes = excess > 0 && entry.seq.is_some();
+                excess -= usize::from(goes);
+                !goes
+            });
+        });
+        Ok(())
+    }
+
+    /// What a timeline shows as unsent, if it has the events through `head`, and the newest of this device is `own`.
+    pub(crate) fn unsent(&self, channel: ChannelId, head: u64, own: u64) -> Vec<Unsent> {
+        let channel = channel.to_string();
+        let has_arrived = |entry: &Entry| {
+            entry.after.is_some_and(|after| own > after) || entry.seq.is_some_and(|seq| head >= seq)
+        };
+        let shown = |entry: &Entry| Unsent {
+            id: entry.id,
+            kind: entry.kind,
+            target: entry.target,
+            text: entry.text.clone(),
+            files: entry
+                .files
+                .iter()
+                .map(|copy| self.session.folder.file(&copy.path).to_string_lossy().into())
+                .collect(),
+            progress: entry.progress,
+            failure: entry.failure.clone(),
+        };
+        let entries = self.entries.borrow();
+        entries.iter().filter(|entry| entry.channel == channel && !has_arrived(entry)).map(shown).collect()
+    }
+}
+
+async fn copy(from: &Path, to: PathBuf) -> std::io::Result<()> {
+    tokio::fs::create_dir_all(to.parent().unwrap_or(&to)).await?;
+    tokio::fs::copy(from, &to).await?;
+    tokio::fs::File::open(&to).await?.sync_all().await
+}

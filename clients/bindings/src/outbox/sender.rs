@@ -1,0 +1,179 @@
+//! Sends the entries of one chat, one after the other.
+//!
+//! ```text
+//!   upload ─► note the chat's head in the entry ─► encrypt, publish ─► delete the entry
+//! ```
+//!
+//! The app may be killed at any point. If the next run finds the note, the outbox of `throng-client` may hold the message, or the
+//! server may. So the sender waits until that outbox is empty for the chat, and looks for an event of this device after the noted
+//! head. Only if there is none does it send the entry again.
+
+use std::sync::Arc;
+
+use throng_client::files::{File, Treatment, Upload};
+use throng_client::{Cursor, Error};
+use throng_wire::frame::Freshness;
+use throng_wire::{ChannelId, Code, Seq};
+
+use super::{Entry, Outbox};
+use crate::error::{Result, ThrongError};
+use crate::limits::{ANSWER_POLL, PAGE_EVENTS, RETRY_AFTER};
+use crate::runtime::lock;
+use crate::session::Session;
+
+impl Outbox {
+    pub(super) fn send_in(self: &Arc<Self>, channel: ChannelId) -> Result<()> {
+        if lock(&self.senders).insert(channel) {
+            self.session.spawn(
+                Sender { session: Arc::clone(&self.session), outbox: Arc::clone(self), channel, head: None }
+                    .run(),
+            )?;
+        }
+        Ok(())
+    }
+}
+
+struct Sender {
+    session: Arc<Session>,
+    outbox: Arc<Outbox>,
+    channel: ChannelId,
+    /// An event that no send of this device follows, if one is known.
+    head: Option<Seq>,
+}
+
+impl Sender {
+    async fn run(mut self) -> Result<()> {
+        while let Some(entry) = self.next() {
+            self.session.online().await;
+            let result = self.send(&entry).await;
+            self.head = result.as_ref().ok().copied();
+            let session = &self.session;
+            match result {
+                _ if self.outbox.get(entry.id).is_err() => {} // it was discarded
+                Ok(seq) => self.outbox.remove(&entry, Some(seq))?,
+                Err(error) if error.has_code(Code::UNCHANGED) => self.outbox.remove(&entry, None)?,
+                Err(error) if error.is_temporary() || error.has_code(Code::UNKNOWN_OUTCOME) => {
+                    let mut occasions = session.occasions.subscribe();
+                    let _ = tokio::time::timeout(RETRY_AFTER, occasions.changed()).await;
+                }
+                // The outcome is open, so the note stays for the next run.
+                Err(error @ (ThrongError::Storage { .. } | ThrongError::Closed | ThrongError::LoggedOut))
+                    if self.outbox.get(entry.id)?.after.is_some() =>
+                {
+                    return Err(error);
+                }
+                Err(error) => self
+                    .outbox
+                    .update(entry.id, |entry| (entry.after, entry.failure) = (None, Some(error)))?,
+            }
+        }
+        lock(&self.outbox.senders).remove(&self.channel);
+        Ok(())
+    }
+
+    /// The entry with an open outcome comes first, even if an older one was retried meanwhile.
+    fn next(&self) -> Option<Entry> {
+        let channel = self.channel.to_string();
+        let entries = self.outbox.entries.borrow();
+        let waiting = entries.iter().filter(|entry| entry.channel == channel && entry.is_waiting());
+        waiting.min_by_key(|entry| (entry.after.is_none(), entry.id)).cloned()
+    }
+
+    async fn send(&self, entry: &Entry) -> Result<Seq> {
+        let Self { session, channel, .. } = self;
+        if let Some(after) = entry.after {
+            if let Some(seq) = self.find(Seq(after)).await? {
+                return Ok(seq);
+            }
+            self.outbox.update(entry.id, |entry| entry.after = None)?;
+        }
+        let mut entries = self.outbox.entries.subscribe();
+        let mut occasions = session.occasions.subscribe();
+        let files = tokio::select! {
+            files = self.upload_all(entry) => files?,
+            _ = entries.wait_for(|entries| entries.iter().all(|other| other.id != entry.id)) => return Err(ThrongError::Closed),
+            _ = occasions.changed() => return Err(ThrongError::unavailable("The connection has changed.")),
+        };
+        let content = entry.content(&files)?;
+        let head = match self.head {
+            Some(head) => head,
+            None => session.head(*channel).await?,
+        };
+        self.outbox.update(entry.id, |entry| entry.after = Some(head.0))?;
+        match channel.is_encrypted() {
+            true => Ok(session.encryption().await?.device().await.send(*channel, content).await?.0),
+            false => Ok(session.client.publish(*channel, content).await?.seq),
+        }
+    }
+
+    /// Finds the event of a send whose outcome is open.
+    async fn find(&self, mut after: Seq) -> Result<Option<Seq>> {
+        let Self { session, channel, .. } = self;
+        // `throng-client` repeats the send until it is answered.
+        while session.store.unsent().await?.iter().any(|send| send.channel == *channel) {
+            tokio::time::sleep(ANSWER_POLL).await;
+            session.online().await;
+        }
+        let head = session.head(*channel).await?;
+        while after < head {
+            let page = session
+                .client
+                .fetch(*channel, Cursor::after(after), PAGE_EVENTS, Freshness::AtLeast(head))
+                .await;
+            let events = match page {
+                Err(Error::Reset { floor, .. }) if floor > after.next() => {
+                    after = Seq(floor.0 - 1);
+                    continue;
+                }
+                page => page?.events,
+            };
+            if let Some(event) = events.iter().find(|event| session.has_sent(event)) {
+                return Ok(Some(event.seq));
+            }
+            after = events.last().map_or(head, |last| last.seq.max(after.next()));
+        }
+        Ok(None)
+    }
+
+    async fn upload_all(&self, entry: &Entry) -> Result<Vec<File>> {
+        let mut files = Vec::new();
+        for index in 0..entry.files.len() {
+            let path = self.session.folder.file(&entry.files[index].path);
+            let begun = entry.files[index]
+                .upload
+                .as_deref()
+                .and_then(Upload::from_json)
+                .filter(|upload| upload.path() == path);
+            let resumed = match begun {
+                Some(upload) => self.upload(entry, index, &upload).await.map(Some),
+                None => Ok(None),
+            };
+            files.push(match resumed {
+                Ok(Some(file)) => file,
+                Err(error) if error.is_temporary() => return Err(error),
+                // An upload ends after 12 hours.
+                Ok(None) | Err(_) => self.upload(entry, index, &self.begin(entry, index).await?).await?,
+            });
+        }
+        Ok(files)
+    }
+
+    async fn begin(&self, entry: &Entry, index: usize) -> Result<Upload> {
+        let Self { session, channel, .. } = self;
+        let path = session.folder.file(&entry.files[index].path);
+        let treatment = if entry.files[index].as_file { Treatment::AsFile } else { Treatment::Photo };
+        let upload = session.transfer(|| session.files.begin(*channel, &path, treatment)).await?;
+        self.outbox.update(entry.id, |entry| entry.files[index].upload = Some(upload.to_json()))?;
+        Ok(upload)
+    }
+
+    async fn upload(&self, entry: &Entry, index: usize, upload: &Upload) -> Result<File> {
+        let session = &self.session;
+        let progress = |bytes: u64| {
+            let share =
+                (index as f64 + bytes as f64 / upload.size().max(1) as f64) / entry.files.len() as f64;
+            self.outbox.modify(entry.id, |entry| entry.progress = share);
+        };
+        session.transfer(|| session.files.upload(upload, progress)).await
+    }
+}

@@ -1,0 +1,81 @@
+//! The one thread on which all clients of a process work. Their tasks never run in parallel, so code without an `await` is atomic.
+
+use std::any::Any;
+use std::panic::AssertUnwindSafe;
+use std::sync::{LazyLock, Mutex, MutexGuard, PoisonError};
+
+use futures_util::FutureExt;
+use tokio::runtime::{Builder, Runtime};
+use tokio::task::AbortHandle;
+
+use crate::error::{Result, ThrongError};
+
+static RUNTIME: LazyLock<std::io::Result<Runtime>> = LazyLock::new(|| {
+    Builder::new_multi_thread().worker_threads(1).thread_name("throng").enable_all().build()
+});
+
+/// Ends a task when it is dropped.
+pub(crate) struct Task(pub(crate) AbortHandle);
+
+impl Drop for Task {
+    fn drop(&mut self) {
+        self.0.abort();
+    }
+}
+
+/// Does the work of a call from the app. If the app cancels the call, the work ends too.
+pub(crate) async fn run<T: Send + 'static>(
+    work: impl Future<Output = Result<T>> + Send + 'static,
+) -> Result<T> {
+    let runtime =
+        RUNTIME.as_ref().map_err(|error| ThrongError::Internal { detail: format!("no thread: {error}") })?;
+    let task = runtime.spawn(without_panic(work));
+    let _task = Task(task.abort_handle());
+    task.await.map_err(|_| ThrongError::Closed)??
+}
+
+/// Stops the SDK's thread for good. Python's module calls this at exit, because a callback that outlasts the interpreter aborts the
+/// process. Apps do not need it.
+#[uniffi::export]
+pub fn prepare_exit() {
+    let (stopped, wait) = std::sync::mpsc::channel();
+    if let Ok(runtime) = &*RUNTIME {
+        runtime.spawn(async move {
+            let _ = stopped.send(());
+            loop {
+                std::thread::park();
+            }
+        });
+        let _ = wait.recv_timeout(crate::limits::EXIT_WAIT);
+    }
+}
+
+/// Turns a panic into an error.
+pub(crate) async fn without_panic<T>(work: impl Future<Output = T>) -> Result<T> {
+    AssertUnwindSafe(work).catch_unwind().await.map_err(|panic: Box<dyn Any + Send>| {
+        let text = panic.downcast_ref::<String>().map(String::as_str).or(panic.downcast_ref().copied());
+        ThrongError::Internal { detail: format!("panic: {}", text.unwrap_or_default()) }
+    })
+}
+
+/// A panic has ended the call or the client that it belonged to, so others may go on.
+pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+pub(crate) fn random() -> Result<[u8; 16]> {
+    let bytes = ring::rand::generate(&ring::rand::SystemRandom::new());
+    Ok(bytes.map_err(|_| ThrongError::Internal { detail: "no random bytes".into() })?.expose())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_panic_is_an_error_and_the_next_call_works() {
+        let failed: Result<()> = run(async { panic!("on purpose") }).await;
+        assert_eq!(failed, Err(ThrongError::Internal { detail: "panic: on purpose".into() }));
+        assert_eq!(run(async { Ok(7) }).await, Ok(7));
+    }
+}

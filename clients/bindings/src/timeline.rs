@@ -1,0 +1,87 @@
+//! The messages of a chat, as a screen shows them.
+
+use std::sync::Arc;
+
+use throng_wire::ChannelId;
+use tokio::sync::{Mutex, watch};
+
+use crate::error::{Result, ThrongError};
+use crate::feed::{Feed, Loaded, Message};
+use crate::handle::Handle;
+use crate::outbox::{Entry, Unsent};
+
+/// A chat at one moment. With `is_loading` or an `error`, the messages are those that were known before.
+#[derive(Clone, Debug, PartialEq, uniffi::Record)]
+pub struct TimelineState {
+    /// Oldest first, with their edits and reactions applied.
+    pub messages: Vec<Message>,
+    /// What this device has yet to send. A message moves from here to `messages` in one step.
+    pub unsent: Vec<Unsent>,
+    /// Whether older messages can be loaded.
+    pub has_older: bool,
+    pub is_loading: bool,
+    /// Why the timeline is not up to date. It tries again by itself.
+    pub error: Option<ThrongError>,
+}
+
+/// A stream of the states of a chat.
+#[derive(uniffi::Object)]
+pub struct Timeline {
+    handle: Arc<Handle>,
+    channel: ChannelId,
+    feed: Arc<Feed>,
+    reader: Mutex<Reader>,
+}
+
+struct Reader {
+    loaded: watch::Receiver<Loaded>,
+    outbox: watch::Receiver<Vec<Entry>>,
+    last: Option<TimelineState>,
+}
+
+impl Timeline {
+    pub(crate) fn open(handle: Arc<Handle>, channel: ChannelId) -> Result<Arc<Self>> {
+        let feed = handle.feeds.of(&handle.session, channel)?;
+        let reader =
+            Reader { loaded: feed.loaded.clone(), outbox: handle.outbox.entries.subscribe(), last: None };
+        Ok(Arc::new(Self { handle, channel, feed, reader: reader.into() }))
+    }
+}
+
+#[uniffi::export]
+impl Timeline {
+    /// Returns the present state at first, and then waits for a change. A slow reader skips states. Once the client has ended, it
+    /// returns nothing.
+    pub async fn next(&self) -> Option<TimelineState> {
+        let Reader { loaded, outbox, last } = &mut *self.reader.lock().await;
+        loop {
+            outbox.mark_unchanged();
+            let Loaded { messages, mark, own, has_older, is_loading, error } =
+                loaded.borrow_and_update().clone();
+            let unsent = self.handle.outbox.unsent(self.channel, mark.seq.0, own.0);
+            let state = Some(TimelineState { messages, unsent, has_older, is_loading, error });
+            if state != *last {
+                last.clone_from(&state);
+                return state;
+            }
+            tokio::select! {
+                changed = loaded.changed() => changed.ok()?,
+                _ = outbox.changed() => {}
+            }
+        }
+    }
+
+    /// Adds about 50 older messages. A timeline holds at most 5,000.
+    pub fn load_older(&self) {
+        self.feed.older.notify_one();
+    }
+
+    /// Marks the chat as read through its newest loaded event, on all devices of the user.
+    pub async fn mark_read(&self) -> Result<()> {
+        let (channel, mark) = (self.channel, self.feed.loaded.borrow().mark);
+        if mark.seq.0 == 0 {
+            return Ok(());
+        }
+        self.handle.run(|session| async move { Ok(session.client.mark_read(channel, mark).await?) }).await
+    }
+}

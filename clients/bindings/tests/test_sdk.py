@@ -1,0 +1,269 @@
+"""What is the same in all three languages, tested once in Python. `THRONG_URL` names a node, and `THRONG_TOKEN` a command that
+prints a token for the user whose name follows it."""
+
+import asyncio
+import json
+import os
+import secrets
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+import throng
+from throng import Attachment, Draft, MessageKind, Options, ThrongError
+
+URL = os.environ["THRONG_URL"]
+PASSWORD = "correct horse battery"
+
+
+async def until(stream, is_expected):
+    """Returns the first state of a stream that is as expected."""
+    state = None
+    try:
+        async with asyncio.timeout(60):
+            async for state in stream:
+                if is_expected(state):
+                    return state
+    except TimeoutError:
+        pass
+    raise AssertionError(f"the last state was {state}")
+
+
+def texts(state):
+    return [message.text for message in state.messages if message.kind == MessageKind.TEXT]
+
+
+async def shown(chat, text):
+    state = await until(await chat.timeline(), lambda state: text in texts(state) and not state.is_loading)
+    return next(message for message in state.messages if message.text == text)
+
+
+async def failure(chat, sending):
+    """The error of a send, from the call or from the outbox."""
+    id = await sending
+    state = await until(await chat.timeline(), lambda state: any(it.id == id and it.failure for it in state.unsent))
+    await chat.discard(id)
+    raise next(it.failure for it in state.unsent if it.id == id)
+
+
+class Tokens(throng.TokenSource):
+    def __init__(self, user, seconds=600):
+        self.words = [*json.loads(os.environ["THRONG_TOKEN"]), user, "--device", "00000000000000aa", "--ttl", str(seconds)]
+        self.calls = 0
+
+    async def token(self):
+        self.calls += 1
+        return subprocess.check_output(self.words, text=True).strip()
+
+
+class Sdk(unittest.IsolatedAsyncioTestCase):
+    def options(self, url=URL):
+        return Options(url=url, folder=self.enterContext(tempfile.TemporaryDirectory()))
+
+    async def person(self, options=None):
+        name = "p" + secrets.token_hex(4)
+        client = await throng.sign_up(options or self.options(), name, PASSWORD)
+        client.name = name
+        self.addAsyncCleanup(client.shut_down)
+        return client
+
+    async def test_changes_apply_alike_to_an_open_timeline_and_to_a_new_one(self):
+        for encrypted in (False, True):
+            ada, ben = await self.person(), await self.person()
+            await ada.set_up_encryption(), await ben.set_up_encryption()
+            chat = await ada.create_group("Team", [ben.user()], encrypted)
+            theirs = ben.chat(chat.id())
+            live = await theirs.timeline()
+            await chat.send("first"), await chat.send("second")
+            first, second = await shown(theirs, "first"), await shown(theirs, "second")
+            await chat.edit(first.seq, "edited"), await chat.delete(second.seq)
+            await chat.react(first.seq, "👍"), await chat.react(first.seq, "👍"), await theirs.react(first.seq, "👍")
+            await chat.react(first.seq, "🎉"), await chat.react(first.seq, "🎉", False)
+            await chat.send_draft(Draft(text="last", reply_to=first.seq, mentions=[2]))
+            is_done = lambda state: "last" in texts(state) and not state.unsent and any(r.is_own for m in state.messages for r in m.reactions)
+            state = await until(live, is_done)
+            by_seq = {message.seq: message for message in state.messages}
+            edited = by_seq[first.seq]
+            self.assertEqual((edited.text, edited.is_edited, edited.sender.name, edited.is_own), ("edited", True, ada.name, False))
+            self.assertEqual(edited.reactions, [throng.Reaction(emoji="👍", count=2, is_own=True)])
+            self.assertEqual((by_seq[second.seq].kind, by_seq[second.seq].text), (MessageKind.DELETED, ""))
+            self.assertEqual(state.messages[-1].reply_to, first.seq)
+            del live
+            self.assertEqual((await until(await theirs.timeline(), lambda state: not state.is_loading)).messages, state.messages)
+            rows = (await until(await ben.chats(), lambda state: state.rows and state.rows[0].mentions == 1)).rows
+            self.assertEqual((rows[0].title, rows[0].is_encrypted), ("Team", encrypted))
+
+    async def test_lists_load_page_by_page_and_show_at_the_next_start_without_a_server(self):
+        options = self.options()
+        ada = await self.person(options)
+        for number in range(55):
+            chat = await ada.create_group(f"Group {number}", [])
+        for number in range(130):
+            await chat.send(str(number))
+        await shown(chat, "129")
+        await ada.shut_down()
+        ada = await throng.resume(options)
+        timeline = await ada.chat(chat.id()).timeline()
+        await until(timeline, lambda state: state.has_older)
+        timeline.load_older()
+        self.assertEqual(texts(await until(timeline, lambda state: not state.has_older)), [str(number) for number in range(130)])
+        chats = await ada.chats()
+        await until(chats, lambda state: state.has_more and state.rows[0].preview == "129")
+        chats.load_more()
+        self.assertEqual(len((await until(chats, lambda state: not state.has_more)).rows), 55)
+        await ada.shut_down()
+        self.assertEqual([state async for state in chats if state.error], [])
+
+        offline = await throng.resume(Options(url="http://127.0.0.1:1", folder=options.folder))
+        self.assertEqual((await (await offline.chats()).next()).rows[0].preview, "129")
+        await offline.chat(chat.id()).send("later")
+        state = await until(await offline.chat(chat.id()).timeline(), lambda state: isinstance(state.error, ThrongError.Unavailable))
+        self.assertEqual((texts(state)[-1], [unsent.text for unsent in state.unsent]), ("129", ["later"]))
+        await offline.shut_down()
+
+    async def test_a_second_device_needs_the_recovery_key_and_a_member_without_a_key_needs_consent(self):
+        ada, ben = await self.person(), await self.person()
+        key = await ada.set_up_encryption()
+        chat = await ada.create_group("Secret", [ben.user()], True)
+        id = await chat.send("before")
+        state = await until(await chat.timeline(), lambda state: state.unsent and state.unsent[0].failure)
+        self.assertEqual(state.unsent[0].failure.users, [ben.user()])
+        await chat.send_without([ben.user()]), await chat.retry(id)
+        await shown(chat, "before")
+        await ada.shut_down()
+
+        second = await throng.log_in(self.options(), ada.name, PASSWORD)
+        self.assertEqual(await second.key_state(), throng.KeyState.LOCKED)
+        timeline = await second.chat(chat.id()).timeline()
+        await until(timeline, lambda state: isinstance(state.error, ThrongError.Locked))
+        with self.assertRaises(ThrongError.WrongRecoveryKey):
+            await second.recover_encryption(key[::-1])
+        await second.recover_encryption(key)
+        await until(timeline, lambda state: texts(state) == ["before"])
+        await second.shut_down()
+
+    async def test_a_request_is_listed_and_a_refused_timeline_recovers_when_the_user_joins(self):
+        ada, ben = await self.person(), await self.person()
+        chat = await ada.create_group("Team", [ben.user()])
+        theirs, chats = ben.chat(chat.id()), await ben.chats()
+        await chat.send("hello"), await theirs.react((await shown(theirs, "hello")).seq, "👍")
+        await until(await chat.timeline(), lambda state: any(message.reactions for message in state.messages))
+        await until(await ada.chats(), lambda state: not state.is_loading and state.rows[0].preview == "hello")
+        await theirs.leave()
+        timeline = await theirs.timeline()
+        self.assertEqual((await until(timeline, lambda state: state.error)).messages, [])
+        await chat.add(ben.user())  # after leaving, that is a request on any server
+        await until(chats, lambda state: [row.title for row in state.requests] == ["Team"])
+        await theirs.answer_request(True)
+        await until(chats, lambda state: not state.requests and [row.title for row in state.rows] == ["Team"])
+        await until(timeline, lambda state: texts(state) == ["hello"] and not state.error)
+        await ada.request("DELETE", f"/v1/channels/{chat.id()}")
+        await until(chats, lambda state: not state.rows)
+
+    def test_a_program_with_open_streams_exits_cleanly(self):
+        program = """if True:
+            import asyncio, sys, throng
+            async def follow(stream):
+                async for _ in stream: pass
+            async def main(options):
+                client = await throng.resume(options) or await throng.sign_up(options, "leaver", "correct horse battery")
+                chat = await client.open_direct(client.user())
+                tasks = [asyncio.create_task(follow(it)) for it in (client.statuses(), await client.chats(), await chat.timeline())]
+                await client.shut_down()
+            asyncio.run(main(throng.Options(url=sys.argv[1], folder=sys.argv[2])))"""
+        folder = self.options().folder
+        for _ in range(20):
+            subprocess.run([sys.executable, "-c", program.replace("leaver", Path(folder).name), URL, folder], check=True, timeout=60)
+
+    async def test_a_logout_here_or_elsewhere_deletes_the_data(self):
+        first, second = self.options(), self.options()
+        ada = await self.person(first)
+        other = await throng.log_in(second, ada.name, PASSWORD)
+        await until(other.statuses(), lambda status: status.is_online())
+        devices = json.loads(await other.request("GET", "/v1/me/devices"))["devices"]
+        own = next(device["id"] for device in devices if device["is_current"])
+        await ada.request("POST", f"/v1/me/devices/{own}/logout", json.dumps({"password": PASSWORD}))
+        self.assertIsInstance((await until(other.statuses(), lambda status: status.is_ended())).error, ThrongError.LoggedOut)
+        await other.shut_down(), await ada.log_out()
+        self.assertEqual([list(Path(options.folder).iterdir()) for options in (first, second)], [[], []])
+        self.assertIsNone(await throng.resume(first))
+
+    async def test_a_backend_supplies_tokens_and_a_folder_serves_one_user(self):
+        options, tokens = self.options(), Tokens("customer", seconds=4)
+        client = await throng.connect(options, tokens)
+        chat = await client.open_direct(client.user())
+        async with asyncio.timeout(60):
+            while tokens.calls < 3:
+                await asyncio.sleep(0.1)
+        await chat.send("mine")
+        await shown(chat, "mine")
+        await client.go_to_background()
+        await chat.send("unsent")
+        await client.shut_down()
+        other = await throng.connect(options, Tokens("another"))
+        self.assertIn("another user", (await until(other.statuses(), lambda status: status.is_ended())).error.detail)
+        await other.shut_down()
+        client = await throng.connect(options, Tokens("customer"))
+        await shown(client.chat(chat.id()), "unsent")
+        await client.shut_down()
+
+    async def test_each_usual_mistake_is_a_typed_error_with_cause_and_remedy(self):
+        options, used = self.options(), self.options()
+        ada, ben, sven = await self.person(options), await self.person(), await self.person()
+        await (await self.person(used)).shut_down()
+        await ada.set_up_encryption()
+        chat = await ada.create_group("Team", [ben.user()])
+        direct, secret = await ada.open_direct(ben.user()), await ada.create_group("Secret", [], True)
+        await chat.send("hello")
+        seq = (await shown(chat, "hello")).seq
+        theirs, strangers = ben.chat(chat.id()), sven.chat(chat.id())
+        picture = Path(options.folder, "picture.jpg")
+        picture.write_bytes(b"\xff\xd8\xff")
+        attach = lambda path, count=1: Draft(files=[Attachment(path=str(path))] * count)
+        for call, kind, *parts in [
+            (lambda: throng.log_in(self.options("chat.example.com"), "ada", PASSWORD), "Invalid", "not a server's address", "https://"),
+            (lambda: throng.log_in(self.options(URL + "/v1"), "ada", PASSWORD), "Invalid", "not a server's address", "https://"),
+            (lambda: throng.log_in(self.options("http://127.0.0.1:1"), "ada", PASSWORD), "Unavailable", "cannot be reached"),
+            (lambda: throng.log_in(self.options(), ada.name, "wrong password"), "Refused", "password"),
+            (lambda: throng.sign_up(self.options(), "someone", "short"), "Refused", "8"),
+            (lambda: throng.log_in(used, ada.name, PASSWORD), "Invalid", "has a login", "Resume it"),
+            (lambda: throng.connect(used, Tokens("customer")), "Invalid", "an account", "Call resume"),
+            (lambda: throng.resume(options), "Storage", "in use"),
+            (lambda: throng.with_login(self.options(), "eyJ"), "Invalid", "no login", "whole answer"),
+            (lambda: ada.open_direct(ben.name), "Invalid", "not an id", "not a name"),
+            (lambda: ada.create_group("x" * 200, []), "Refused", "128 bytes", "Shorten"),
+            (lambda: ada.request("GET", "me"), "Invalid", "begins with /v1/"),
+            (lambda: ada.request("PATCH", "/v1/me", "{status: 1}"), "Invalid", "must be JSON"),
+            (lambda: ada.request("PATCH", "/v1/me/settings", '{"readReceipts": false}'), "Refused", "`readReceipts`", "`read_receipts`"),
+            (lambda: ada.set_push_token("windows", "abcd"), "Refused", "app"),
+            (lambda: ada.set_up_encryption(), "Refused", "has a key already", "recovery key"),
+            (lambda: ada.safety_code(sven.user()), "Refused", "no key yet", "set up encryption"),
+            (lambda: chat.send(""), "Invalid", "empty", "a text or a file"),
+            (lambda: chat.react(seq, ":+1:"), "Refused", "one emoji", "not its name"),
+            (lambda: chat.edit(2**64 - 1, "far"), "Refused", "1 or more", "Use its seq"),
+            (lambda: chat.send_draft(Draft(text="hi", mentions=list(range(1, 60)))), "Refused", "at most 50", "fewer"),
+            (lambda: chat.send_draft(attach("/no/such.jpg")), "Invalid", "cannot be copied", "path of a file"),
+            (lambda: chat.send_draft(attach(picture, 11)), "Refused", "at most 10", "several messages"),
+            (lambda: chat.discard(7), "Invalid", "no such message"),
+            (lambda: direct.add(sven.user()), "Refused", "direct channel", "Create a group"),
+            (lambda: secret.links(1), "Invalid", "encrypted", "Download"),
+            (lambda: failure(secret, secret.send_draft(attach(picture))), "Invalid", "metadata", "as a file"),
+            (lambda: failure(chat, chat.delete(999)), "Refused", "does not exist", "Check its seq"),
+            (lambda: failure(chat, chat.send("x" * 70_000)), "Refused", "longer than", "Split it"),
+            (lambda: failure(chat, chat.send_draft(Draft(text="hi", thread=999))), "Refused", "A thread begins", "seq"),
+            (lambda: failure(theirs, theirs.edit(seq, "mine")), "Refused", "Only its sender", "reply instead"),
+            (lambda: failure(strangers, strangers.send("hi")), "Refused", "not a member", "add you"),
+        ]:
+            with self.subTest(parts):
+                with self.assertRaises(getattr(ThrongError, kind)) as caught:
+                    await call()
+                self.assertEqual([part for part in parts if part not in caught.exception.detail], [], caught.exception.detail)
+        await until(await strangers.timeline(), lambda state: state.error and state.error.code == "not_found")
+        await ada.shut_down()
+        with self.assertRaises(ThrongError.Closed):
+            await chat.send("too late")
+
+
+unittest.main()
