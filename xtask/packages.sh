@@ -186,7 +186,7 @@ want_for() {
         peers | phones | tls) want_python; want_npm ;;
         web | stress) want_browser ;;
         autobahn | load) want_python ;;
-        media) want_npm ;;
+        media | docs) want_npm ;;
         readme) want_guides ;;
         chaos) want_browser; want_chaos ;;
         prometheus) want_prometheus ;;

@@ -8,6 +8,7 @@ mod advisories;
 mod bindings;
 mod checks;
 mod ci;
+mod docs;
 mod fuzz;
 mod load;
 mod night;
@@ -41,6 +42,7 @@ Use it:
   loadgen ARGS    the built `throng-loadgen`
   push-service    a local push service for tests; --fail-every N
   bindings        the SDK for Kotlin, Swift and Python, into target/bindings
+  docs            the documentation as a site with search and references, into target/docs
   package         archive, .deb, image, Helm chart and npm package, into target/package; --fast compresses less
 
 Check it:
@@ -105,6 +107,7 @@ fn main() -> ExitCode {
         }
         "bindings" if rest == ["--check"] => bindings::check(),
         "bindings" => bindings::run(),
+        "docs" => docs::run(),
         "spec" => checks::specification(),
         "fuzz" => fuzz::run(&rest),
         "night" => night::run(&rest),

@@ -33,6 +33,7 @@ const STEPS: &[Step] = &[
     ("media", media::night),
     ("phones", phones::night),
     ("bindings", crate::bindings::check),
+    ("docs", crate::docs::run),
     ("tls", tls::run),
     ("load", load::run),
     ("power", || throng_power_guest::run(&[])),

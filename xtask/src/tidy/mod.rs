@@ -17,6 +17,7 @@ use std::path::Path;
 use anyhow::Result;
 use throng_rig::tally::Tally;
 
+pub(crate) use self::rules::{link_targets, normalise};
 pub(crate) use self::sizes::functions;
 
 /// A sentence for each violation: `path:line: problem, and what to do instead`.

@@ -243,7 +243,7 @@ pub(crate) fn relative_links(root: &Path, sources: &[Source]) -> Breaches {
 }
 
 /// Targets of `[text](target)` that are files, without their anchors.
-fn link_targets(line: &str) -> Vec<&str> {
+pub(crate) fn link_targets(line: &str) -> Vec<&str> {
     let targets = line.split("](").skip(1).filter_map(|rest| rest.split_once(')')).map(|(target, _)| target);
     targets
         .filter(|target| {
@@ -254,7 +254,7 @@ fn link_targets(line: &str) -> Vec<&str> {
 }
 
 /// Resolves `..` in a path. Returns `None` if it leaves the repository.
-fn normalise(path: &Path) -> Option<PathBuf> {
+pub(crate) fn normalise(path: &Path) -> Option<PathBuf> {
     let mut clean = PathBuf::new();
     for component in path.components() {
         match component {
