@@ -56,6 +56,7 @@ fn tokens_are_checked() {
     });
 }
 
+/// SPEC W-AUTH-3.
 #[test]
 fn a_ticket_replaces_the_signature_check_of_its_token() {
     let gateway = tcp();
