@@ -6,6 +6,10 @@ import atexit
 
 atexit.register(prepare_exit)
 
+# An error without fields would print as nothing.
+for _error in (ThrongError.LoggedOut, ThrongError.Closed, ThrongError.Locked, ThrongError.WrongRecoveryKey):
+    _error.__str__ = lambda error: type(error).__name__
+
 
 async def _states(stream):
     while (state := await stream.next()) is not None:

@@ -104,7 +104,7 @@ impl Chat {
     pub async fn send_without(&self, users: Vec<String>) -> Result<()> {
         let channel = self.channel;
         self.handle
-            .run(|session| async move {
+            .run_awake(|session| async move {
                 let users = users.iter().map(|user| id(user)).collect::<Result<Vec<_>>>()?;
                 Ok(session.encryption().await?.device().await.send_without(channel, &users).await?)
             })
@@ -120,7 +120,9 @@ impl Chat {
     /// Accepts or declines a chat that a stranger has begun. Sending to it accepts it too.
     pub async fn answer_request(&self, accepts: bool) -> Result<()> {
         let (channel, change) = (self.channel, throng_wire::frame::FlagChange::Accepted(accepts));
-        self.handle.run(|session| async move { Ok(session.client.set_flag(channel, change).await?) }).await
+        self.handle
+            .run_awake(|session| async move { Ok(session.client.set_flag(channel, change).await?) })
+            .await
     }
 
     /// Lists up to 200 members. For more, pass the last one's number as `after`.
@@ -134,23 +136,27 @@ impl Chat {
     pub async fn add(&self, user: String) -> Result<()> {
         let channel = self.channel;
         self.handle
-            .run(|session| async move { Ok(session.client.add(channel, id(&user)?).await.map(drop)?) })
+            .run_awake(|session| async move { Ok(session.client.add(channel, id(&user)?).await.map(drop)?) })
             .await
     }
 
     /// Leaves a group.
     pub async fn leave(&self) -> Result<()> {
         let channel = self.channel;
-        self.handle.run(|session| async move { Ok(session.client.leave(channel).await.map(drop)?) }).await
+        self.handle
+            .run_awake(|session| async move { Ok(session.client.leave(channel).await.map(drop)?) })
+            .await
     }
 
     /// Saves a file of a message at a path, decrypted if necessary. The same call continues a download that was interrupted.
     /// Never use the file's name as the path, because its sender has chosen it.
     pub async fn download(&self, seq: u64, file: String, path: String) -> Result<()> {
         let (channel, seq) = (self.channel, Seq(seq));
+        let turn = self.handle.turn_to_download(&file);
         self.handle
             .run(|session| async move {
                 let blob: BlobId = id(&file)?;
+                let _turn = turn.lock().await;
                 if !channel.is_encrypted() {
                     return session
                         .transfer(|| session.files.download(channel, seq, blob, &path, drop))

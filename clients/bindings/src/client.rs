@@ -173,7 +173,7 @@ impl Client {
     /// Opens the direct chat with a user, and creates it if necessary. Two users can have a plain and an encrypted one.
     #[uniffi::method(default(encrypted = false))]
     pub async fn open_direct(&self, user: String, encrypted: bool) -> Result<Arc<Chat>> {
-        let channel = self.0.run(|session| async move {
+        let channel = self.0.run_awake(|session| async move {
             let user = id(&user)?;
             match encrypted {
                 true => Ok(session.encryption().await?.device().await.open_direct(user).await?),
@@ -186,7 +186,7 @@ impl Client {
     /// Creates a group with the ids of up to 200 other users. The name of an encrypted group is not encrypted.
     #[uniffi::method(default(encrypted = false))]
     pub async fn create_group(&self, name: String, users: Vec<String>, encrypted: bool) -> Result<Arc<Chat>> {
-        let channel = self.0.run(|session| async move {
+        let channel = self.0.run_awake(|session| async move {
             let users = users.iter().map(|user| id(user)).collect::<Result<_>>()?;
             let name = [Setting::Name(name.into())];
             Setting::read_all(Setting::write_all(&name)?.as_ref())?; // or a bad name would leave a group without one

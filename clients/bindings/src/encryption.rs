@@ -29,7 +29,7 @@ impl Client {
     /// Asks the server whether this device can take part in encrypted chats.
     pub async fn key_state(&self) -> Result<KeyState> {
         self.0
-            .run(|session| async move {
+            .run_awake(|session| async move {
                 Ok(match session.encryption().await?.device().await.standing().await? {
                     Standing::New => KeyState::New,
                     Standing::Locked => KeyState::Locked,
@@ -44,7 +44,7 @@ impl Client {
     #[uniffi::method(default(replace = false))]
     pub async fn set_up_encryption(&self, replace: bool) -> Result<String> {
         self.0
-            .run(|session| async move {
+            .run_awake(|session| async move {
                 let key = session
                     .encryption()
                     .await?
@@ -61,7 +61,7 @@ impl Client {
     /// Unlocks this device with the user's recovery key, and reads the history of encrypted chats.
     pub async fn recover_encryption(&self, recovery_key: String) -> Result<()> {
         self.0
-            .run(|session| async move {
+            .run_awake(|session| async move {
                 let encryption = session.encryption().await?;
                 let mut device = encryption.device().await;
                 device.recover(&recovery_key.parse()?, &session.options.device_name).await?;
@@ -73,7 +73,11 @@ impl Client {
 
     /// The 60 digits that this user and another one both see, unless one of them has a forged key.
     pub async fn safety_code(&self, user: String) -> Result<String> {
-        self.0.run(|session| async move { Ok(session.encryption().await?.device().await.code(id(&user)?).await?) }).await
+        self.0
+            .run_awake(|session| async move {
+                Ok(session.encryption().await?.device().await.code(id(&user)?).await?)
+            })
+            .await
     }
 
     /// Accepts the changed key of a user. Pass the safety code that was shown, because the key may have changed again.

@@ -1,6 +1,7 @@
 //! What the app's objects hold of a login.
 
-use std::sync::Arc;
+use std::collections::HashMap;
+use std::sync::{Arc, Mutex, Weak};
 
 use crate::error::{Result, ThrongError};
 use crate::feed::Feeds;
@@ -8,13 +9,17 @@ use crate::folder::Folder;
 use crate::options::Options;
 use crate::outbox::Outbox;
 use crate::runtime;
-use crate::session::{Login, Session, TokenSource};
+use crate::session::{Login, Session, Status, TokenSource};
+
+type Turn = tokio::sync::Mutex<()>;
 
 /// The session ends with the last object that has this. Its own tasks hold only its parts.
 pub(crate) struct Handle {
     pub(crate) session: Arc<Session>,
     pub(crate) outbox: Arc<Outbox>,
     pub(crate) feeds: Feeds,
+    /// The files that are being downloaded, by their ids.
+    downloads: Mutex<HashMap<String, Weak<Turn>>>,
 }
 
 impl Drop for Handle {
@@ -32,7 +37,30 @@ impl Handle {
     ) -> Result<Arc<Self>> {
         let session = Session::open(options, folder, login, source).await?;
         let outbox = Outbox::open(&session).inspect_err(|error| session.end(error.clone()))?;
-        Ok(Arc::new(Self { session, outbox, feeds: Feeds::default() }))
+        Ok(Arc::new(Self { session, outbox, feeds: Feeds::default(), downloads: Mutex::default() }))
+    }
+
+    /// Two downloads of one file into one folder would share their partial file.
+    pub(crate) fn turn_to_download(&self, file: &str) -> Arc<Turn> {
+        let mut downloads = runtime::lock(&self.downloads);
+        downloads.retain(|_, turn| turn.strong_count() > 0);
+        let turn = downloads.get(file).and_then(Weak::upgrade).unwrap_or_default();
+        downloads.insert(file.into(), Arc::downgrade(&turn));
+        turn
+    }
+
+    /// Like [`Self::run`], for work that waits for the session.
+    pub(crate) async fn run_awake<T, F>(&self, work: impl FnOnce(Arc<Session>) -> F) -> Result<T>
+    where
+        T: Send + 'static,
+        F: Future<Output = Result<T>> + Send + 'static,
+    {
+        if *self.session.status.borrow() == Status::Paused {
+            return Err(ThrongError::unavailable(
+                "The client is in the background. Call return_to_foreground first.",
+            ));
+        }
+        self.run(work).await
     }
 
     /// Does the work of a call from the app, until it is done or the session ends.

@@ -17,8 +17,11 @@ pub(crate) const UNSENT_MAX: usize = 1_000;
 /// Sent messages that stay in the outbox until timelines have their events.
 pub(crate) const SENT_KEPT: usize = 16;
 
-/// How often the outbox looks whether a send of the last run has been answered.
-pub(crate) const ANSWER_POLL: Duration = Duration::from_millis(100);
+/// How often the outbox looks whether a send with an open outcome has been answered.
+pub(crate) const ANSWER_POLL: Duration = Duration::from_millis(250);
+
+/// How long a send that waits for its answer keeps the keys of the device from other chats.
+pub(crate) const DEVICE_HOLD: Duration = Duration::from_secs(2);
 
 /// Messages that a timeline loads at once, and that it keeps on disk.
 pub(crate) const TIMELINE_PAGE: usize = 50;

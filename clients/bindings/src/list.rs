@@ -1,5 +1,6 @@
 //! The list of chats.
 
+use std::collections::HashMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -12,7 +13,7 @@ use crate::error::{Result, ThrongError, id};
 use crate::handle::Handle;
 use crate::limits::{INBOX_LAG, LIST_REFRESH, LIST_ROWS_MAX, PREVIEW_CHARS};
 use crate::people::Person;
-use crate::runtime::Task;
+use crate::runtime::{Task, lock};
 use crate::session::Session;
 
 /// The key of the first rows in the folder.
@@ -79,7 +80,8 @@ impl ChatList {
 impl ChatList {
     pub(crate) fn open(handle: Arc<Handle>) -> Result<Arc<Self>> {
         let session = &handle.session;
-        let rows = session.folder.get(CHATS).ok().flatten().unwrap_or_default(); // it is only a copy
+        let saved: Vec<ChatRow> = session.folder.get(CHATS).ok().flatten().unwrap_or_default(); // it is only a copy
+        let rows = saved.clone();
         let (state, mut states) = watch::channel(ChatListState {
             rows,
             requests: Vec::new(),
@@ -89,7 +91,14 @@ impl ChatList {
         });
         states.mark_changed();
         let more = Arc::new(Notify::new());
-        let loader = Loader { session: Arc::clone(session), state, next: None, is_loaded: false };
+        let loader = Loader {
+            session: Arc::clone(session),
+            state,
+            next: None,
+            is_loaded: false,
+            saved,
+            named: Default::default(),
+        };
         let _task = session.spawn_owned(loader.run(Arc::clone(&more)))?;
         Ok(Arc::new(Self { states: states.into(), more, _task, _handle: handle }))
     }
@@ -110,6 +119,7 @@ struct Item {
     name: Option<String>,
     peer: Option<String>,
     newest: Option<Event>,
+    head: u64,
     unread: u64,
     mentions: u64,
     /// Only the first chats have their last events.
@@ -134,6 +144,10 @@ struct Loader {
     /// The cursor after the last row.
     next: Option<String>,
     is_loaded: bool,
+    /// The rows that the folder has.
+    saved: Vec<ChatRow>,
+    /// The newest event of each request when it got its name.
+    named: std::sync::Mutex<HashMap<String, u64>>,
 }
 
 impl Loader {
@@ -162,10 +176,19 @@ impl Loader {
                 change = changes.recv() => {
                     if let Ok(Some(entry)) = change {
                         self.state.send_if_modified(|state| apply(&entry, &mut state.rows));
+                        self.save(|rows| _ = apply(&entry, rows));
                     }
                     (refresh_at, settled_at) = (Some(earliest), Instant::now() + INBOX_LAG);
                 }
             }
+        }
+    }
+
+    fn save(&mut self, change: impl FnOnce(&mut Vec<ChatRow>)) {
+        let before = self.saved.clone();
+        change(&mut self.saved);
+        if self.saved != before {
+            let _ = self.session.folder.put(CHATS, &self.saved); // it is only a copy
         }
     }
 
@@ -182,9 +205,7 @@ impl Loader {
             rows.extend(older);
             self.next = next;
         } else {
-            if !rows.starts_with(&page) || page.is_empty() {
-                let _ = self.session.folder.put(CHATS, &page); // it is only a copy
-            }
+            self.save(|rows| rows.clone_from(&page));
             // If the page ends with a chat that has moved, others that have may lie behind it.
             let joins = page.last().is_some_and(|last| {
                 rows.iter().any(|row| (&row.id, row.time_ms) == (&last.id, last.time_ms))
@@ -215,13 +236,16 @@ impl Loader {
         Ok((rows, next))
     }
 
-    /// The inbox leaves these out. Only a new one needs further requests, for its name.
+    /// The inbox leaves these out. Only a new one, or a group with new events, needs further requests for its name.
     async fn requests(&self) -> Result<Vec<ChatRow>> {
         let Page { channels, .. } = self.session.get("/v1/requests").await?;
+        let heads = channels.iter().map(|item| (item.id.clone(), item.head)).collect();
         let mut rows = Vec::new();
         for mut item in channels {
             let known = self.state.borrow().requests.iter().find(|row| row.id == item.id).cloned();
-            if let Some(known) = known {
+            if let Some(known) =
+                known.filter(|_| item.peer.is_some() || lock(&self.named).get(&item.id) == Some(&item.head))
+            {
                 rows.push(ChatRow { unread: item.unread, mentions: item.mentions, ..known });
                 continue;
             }
@@ -234,6 +258,7 @@ impl Loader {
                 self.row(item, &Vec::from_iter(members.into_iter().map(|member| member.person))).await?,
             );
         }
+        *lock(&self.named) = heads;
         Ok(rows)
     }
 

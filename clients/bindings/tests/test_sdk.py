@@ -162,6 +162,41 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
         await ada.request("DELETE", f"/v1/channels/{chat.id()}")
         await until(chats, lambda state: not state.rows)
 
+    async def test_slow_mode_in_an_encrypted_group_holds_up_no_other_chat(self):
+        ada, ben = await self.person(), await self.person()
+        await ada.set_up_encryption(), await ben.set_up_encryption()
+        group = await ada.create_group("Slow", [ben.user()], True)
+        await ada.request("PATCH", f"/v1/channels/{group.id()}", '{"slow_mode_s": 15}')
+        slow, direct = ben.chat(group.id()), await ben.open_direct(ada.user(), True)
+        await slow.send("first"), await slow.send("second")
+        await shown(slow, "first")
+        await direct.send("meanwhile")
+        meanwhile = await shown(direct, "meanwhile")
+        state = await until(await slow.timeline(), lambda state: "second" in texts(state) and not state.unsent)
+        self.assertEqual(texts(state), ["first", "second"])
+        self.assertLess(meanwhile.time_ms, state.messages[-1].time_ms)
+
+    async def test_the_next_start_shows_what_was_read_and_one_file_is_downloaded_twice_at_once(self):
+        options = self.options()
+        ada, ben = await self.person(), await self.person(options)
+        source = Path(options.folder, "source")
+        source.write_bytes(bytes(2_000_000))
+        chat = await ada.open_direct(ben.user())
+        await chat.send_draft(Draft(text="a file", files=[Attachment(path=str(source))]))
+        theirs, chats = ben.chat(chat.id()), await ben.chats()
+        await until(chats, lambda state: state.rows and state.rows[0].unread == 1)
+        timeline, message = await theirs.timeline(), await shown(theirs, "a file")
+        await asyncio.gather(*(theirs.download(message.seq, message.files[0].id, f"{source}.{end}") for end in "ab"))
+        await timeline.mark_read()
+        await until(chats, lambda state: state.rows[0].unread == 0)
+        await ben.go_to_background()
+        with self.assertRaisesRegex(ThrongError.Unavailable, "return_to_foreground"):
+            await ben.key_state()
+        await ben.shut_down()
+        offline = await throng.resume(Options(url="http://127.0.0.1:1", folder=options.folder))
+        self.assertEqual((await (await offline.chats()).next()).rows[0].unread, 0)
+        await offline.shut_down()
+
     def test_a_program_with_open_streams_exits_cleanly(self):
         program = """if True:
             import asyncio, sys, throng

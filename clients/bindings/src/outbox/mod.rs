@@ -262,7 +262,7 @@ impl Outbox {
         let entry = self.get(id)?;
         if entry.after.is_some() {
             return Err(ThrongError::invalid(
-                "The server may have this message already. Delete it once it is sent.",
+                "The message is on its way, or waits for slow mode or a limit. Delete it once it is sent.",
             ));
         }
         self.remove(&entry, None)

@@ -17,7 +17,7 @@ use throng_wire::{ChannelId, Code, Seq};
 
 use super::{Entry, Outbox};
 use crate::error::{Result, ThrongError};
-use crate::limits::{ANSWER_POLL, PAGE_EVENTS, RETRY_AFTER};
+use crate::limits::{ANSWER_POLL, DEVICE_HOLD, PAGE_EVENTS, RETRY_AFTER};
 use crate::runtime::lock;
 use crate::session::Session;
 
@@ -100,17 +100,35 @@ impl Sender {
             None => session.head(*channel).await?,
         };
         self.outbox.update(entry.id, |entry| entry.after = Some(head.0))?;
-        match channel.is_encrypted() {
-            true => Ok(session.encryption().await?.device().await.send(*channel, content).await?.0),
-            false => Ok(session.client.publish(*channel, content).await?.seq),
+        if !channel.is_encrypted() {
+            return Ok(session.client.publish(*channel, content).await?.seq);
         }
+        let encryption = session.encryption().await?;
+        let mut device = encryption.device().await;
+        // Slow mode can hold a send for hours, and all encrypted chats need the device. The client goes on without it.
+        let is_held = async {
+            loop {
+                tokio::time::sleep(DEVICE_HOLD).await;
+                if self.is_in_client().await? {
+                    return Err(ThrongError::unavailable("The message waits in the client's outbox."));
+                }
+            }
+        };
+        tokio::select! {
+            sent = device.send(*channel, content) => Ok(sent?.0),
+            held = is_held => held,
+        }
+    }
+
+    /// Whether the outbox of `throng-client` has a send of this chat, which it repeats until it is answered.
+    async fn is_in_client(&self) -> Result<bool> {
+        Ok(self.session.store.unsent().await?.iter().any(|send| send.channel == self.channel))
     }
 
     /// Finds the event of a send whose outcome is open.
     async fn find(&self, mut after: Seq) -> Result<Option<Seq>> {
         let Self { session, channel, .. } = self;
-        // `throng-client` repeats the send until it is answered.
-        while session.store.unsent().await?.iter().any(|send| send.channel == *channel) {
+        while self.is_in_client().await? {
             tokio::time::sleep(ANSWER_POLL).await;
             session.online().await;
         }
