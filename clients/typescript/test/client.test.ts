@@ -492,6 +492,21 @@ test("mentions count until they are read (W-READ-6)", async () => {
   assert.equal(alice.channels.snapshot[0]!.mentions, 0);
 });
 
+test("a chat that is marked as unread right after it was read stays marked (W-FLAG-3)", async () => {
+  const server = new FakeServer();
+  const direct = server.direct("alice", "bob");
+  for (const text of ["one", "two"]) server.say(direct, "bob", text);
+  const chat = start(server).channel(direct.id);
+  chat.events.subscribe(() => {});
+  await until(() => chat.events.snapshot.events.length === 4);
+  chat.markRead(3);
+  await until(() => direct.read.get(userOf("alice")) === 3);
+  chat.markRead(4); // this one waits for a second
+  await chat.setFlags({ isMarkedUnread: true });
+  await until(() => direct.read.get(userOf("alice")) === 4);
+  assert.equal(direct.flags.get(userOf("alice")), 4);
+});
+
 test("a muted channel is muted on all devices (W-FLAG-2)", async () => {
   const server = new FakeServer();
   const direct = server.direct("alice", "bob");

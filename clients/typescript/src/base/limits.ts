@@ -162,6 +162,8 @@ export const EVENTS_MAX = 5000;
  */
 export const MARK_NEXT_MS = 1000;
 export const MARK_REPEAT_MS = 5000;
+/** How often a flag that must follow a mark looks whether that is stored. */
+export const MARK_POLL_MS = 50;
 /** How long an arrival waits for the user to read it (W-READ-7), and the pause before that of another channel. */
 export const ARRIVAL_MS = 500;
 export const ARRIVALS_MS = 100;

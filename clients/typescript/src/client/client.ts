@@ -306,7 +306,10 @@ export class ChannelView implements Channel {
   }
 
   async setFlags(flags: Partial<ChannelFlags>): Promise<void> {
-    await Promise.all(flagChanges(flags).map((change) => this.#ask("FLAG", { ...change })));
+    const changes = flagChanges(flags);
+    // A read mark that arrives later would end this flag (W-FLAG-3).
+    if (flags.isMarkedUnread) await this.call("markStored", this.id);
+    await Promise.all(changes.map((change) => this.#ask("FLAG", { ...change })));
   }
 
   async accept(): Promise<void> {

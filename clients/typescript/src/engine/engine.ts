@@ -7,7 +7,17 @@
 import type { ChannelInfo, ConnectionState, ConnectOptions, Member, SendOutcome, ThrongError } from "../api.js";
 import { steadyNow } from "../base/clock.js";
 import { closed, failure, thrown } from "../base/errors.js";
-import { EVENTS_MAX, FOREGROUND, PAGE, PREVIEWS_MAX, RETRY_MS, SLOTS_FOR_SENDS, SYNC_MS } from "../base/limits.js";
+import {
+  EVENTS_MAX,
+  FOREGROUND,
+  MARK_POLL_MS,
+  MARK_REPEAT_MS,
+  PAGE,
+  PREVIEWS_MAX,
+  RETRY_MS,
+  SLOTS_FOR_SENDS,
+  SYNC_MS,
+} from "../base/limits.js";
 import { Rounds } from "../base/rounds.js";
 import { Connection, type Session, type Welcome } from "../connection/connection.js";
 import type { Route } from "../connection/gateways.js";
@@ -65,6 +75,7 @@ export type Calls = Pick<
   | "send"
   | "discard"
   | "markRead"
+  | "markStored"
   | "typing"
   | "setInvisible"
   | "watch"
@@ -256,6 +267,14 @@ export class Engine implements Session, Backend {
     this.#marks.add(chan);
     this.touch(chan);
     this.pump();
+  }
+
+  /** Waits until the server shows the read mark. It never shows those of some very large channels. */
+  async markStored(id: string): Promise<void> {
+    const mark = markOf(this.channel(id));
+    for (const end = steadyNow() + MARK_REPEAT_MS; mark.shown < mark.seq && !this.isClosed && steadyNow() < end; ) {
+      await new Promise((resolve) => setTimeout(resolve, MARK_POLL_MS));
+    }
   }
 
   setInvisible(isInvisible: boolean): void {

@@ -350,6 +350,7 @@ export class FakeServer {
       case "READ": {
         if (!mine || frame.received || frame.seq <= mine.read.get(user)!) return;
         mine.read.set(user, Math.min(frame.seq, mine.events.length));
+        mine.flags.set(user, (mine.flags.get(user) ?? 0) & ~4); // W-FLAG-3
         this.move(user, mine);
         const [row] = this.rows(user, this.moves - 1);
         for (const other of this.sessions) if (other.user === user) other.send("READ_UPDATE", row!);
