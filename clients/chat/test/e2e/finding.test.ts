@@ -115,6 +115,11 @@ scenario("from: finds people whom the device has not met, and has:file names all
   await sendFiles(joined, "the figures", files);
   await (await chen.client.join(club.id)).send("the plan");
   await club.send("thanks");
+  // The index follows the chat after a moment, and the app searches only once.
+  await untilIs(
+    () => reader.accounts.request<{ hits: unknown[] }>("GET", "/v1/search?q=has:file"),
+    ({ hits }) => hits.length > 0,
+  );
   const page = await openWindow(browser, server.url);
   await logIn(page, reader.name);
   await find(page, "from:Marisol");
