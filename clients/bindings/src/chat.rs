@@ -56,7 +56,8 @@ impl Chat {
 
     /// Follows the messages of the chat.
     pub async fn timeline(&self) -> Result<Arc<Timeline>> {
-        let (handle, channel) = (Arc::clone(&self.handle), self.channel);
+        let handle = Arc::clone(&self.handle);
+        let channel = self.channel;
         self.handle.run(|_| async move { Timeline::open(handle, channel) }).await
     }
 
@@ -119,7 +120,8 @@ impl Chat {
 
     /// Accepts or declines a chat that a stranger has begun. Sending to it accepts it too.
     pub async fn answer_request(&self, accepts: bool) -> Result<()> {
-        let (channel, change) = (self.channel, throng_wire::frame::FlagChange::Accepted(accepts));
+        let channel = self.channel;
+        let change = throng_wire::frame::FlagChange::Accepted(accepts);
         self.handle
             .run_awake(|session| async move { Ok(session.client.set_flag(channel, change).await?) })
             .await
@@ -151,7 +153,8 @@ impl Chat {
     /// Saves a file of a message at a path, decrypted if necessary. The same call continues a download that was interrupted.
     /// Never use the file's name as the path, because its sender has chosen it.
     pub async fn download(&self, seq: u64, file: String, path: String) -> Result<()> {
-        let (channel, seq) = (self.channel, Seq(seq));
+        let channel = self.channel;
+        let seq = Seq(seq);
         let turn = self.handle.turn_to_download(&file);
         self.handle
             .run(|session| async move {

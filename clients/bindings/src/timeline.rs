@@ -78,7 +78,8 @@ impl Timeline {
 
     /// Marks the chat as read through its newest loaded event, on all devices of the user.
     pub async fn mark_read(&self) -> Result<()> {
-        let (channel, mark) = (self.channel, self.feed.loaded.borrow().mark);
+        let channel = self.channel;
+        let mark = self.feed.loaded.borrow().mark;
         if mark.seq.0 == 0 {
             return Ok(());
         }

@@ -323,7 +323,9 @@ impl Window {
     /// Adds the line of an event, if it has one.
     async fn add(&mut self, event: Event, change: Option<&EventChange>, as_of: Seq) -> Result<()> {
         let is_encrypted = self.channel.is_encrypted();
-        let (mut read, mut reactions, mut reader_changes) = (None, Vec::new(), Vec::new());
+        let mut read = None;
+        let mut reactions = Vec::new();
+        let mut reader_changes = Vec::new();
         if is_encrypted {
             let encryption = self.session.encryption().await?;
             read = encryption.read(self.channel, &event).await?;

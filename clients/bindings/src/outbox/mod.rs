@@ -204,7 +204,8 @@ impl Outbox {
             }
         }
         let channels = entries.iter().map(|entry| id(&entry.channel)).collect::<Result<Vec<_>>>()?;
-        let (session, entries) = (Arc::clone(session), watch::Sender::new(entries));
+        let session = Arc::clone(session);
+        let entries = watch::Sender::new(entries);
         let outbox =
             Arc::new(Self { session, entries, senders: Mutex::default(), entrance: Default::default() });
         channels.into_iter().try_for_each(|channel| outbox.send_in(channel)).map(|()| outbox)
@@ -248,7 +249,8 @@ impl Outbox {
             entry.files.push(Copy { path, as_file: *as_file, upload: None });
         }
         self.session.folder.put(&entry.key(), &entry)?;
-        let (number, channel) = (entry.id, id(&entry.channel)?);
+        let number = entry.id;
+        let channel = id(&entry.channel)?;
         self.entries.send_modify(|entries| entries.push(entry));
         self.send_in(channel).map(|()| number)
     }

@@ -116,7 +116,8 @@ impl Session {
         let session = Arc::downgrade(self);
         let given = Arc::new(Mutex::new(first));
         self.client.renew_tokens_with(move || {
-            let (session, given) = (session.upgrade(), Arc::clone(&given));
+            let session = session.upgrade();
+            let given = Arc::clone(&given);
             async move {
                 let session = session?;
                 let old = lock(&given).clone();
@@ -272,7 +273,8 @@ impl Session {
 
     /// The number of a chat's newest event, including all that were acknowledged.
     pub(crate) async fn head(&self, channel: ChannelId) -> Result<Seq> {
-        let (epoch, freshness) = (throng_client::CURRENT_EPOCH, Freshness::Linearizable);
+        let epoch = throng_client::CURRENT_EPOCH;
+        let freshness = Freshness::Linearizable;
         let fetch = Fetch { channel, after: Seq(0), epoch, limit: 1, freshness, is_current: false };
         Ok(self.client.ask(fetch).await?.map_or_else(|reset| reset.head, |page| page.head))
     }
