@@ -1,4 +1,4 @@
-//! What a user does in one chat.
+//! A user's actions in one chat.
 
 use std::sync::Arc;
 
@@ -10,20 +10,20 @@ use crate::outbox::{Draft, Entry, SendKind};
 use crate::people::Member;
 use crate::timeline::Timeline;
 
-/// Where a file of a plain chat can be loaded for five minutes, without a token.
+/// The URLs of a file in a plain chat. They work for five minutes, and need no token.
 #[derive(Clone, Debug, uniffi::Record)]
 pub struct Link {
     /// The id of the file.
     pub id: String,
     pub url: String,
-    /// Only photos have one.
+    /// Only photos have a thumbnail.
     pub thumbnail_url: Option<String>,
 }
 
 /// A direct chat or a group.
 ///
-/// Messages, edits, deletions and reactions go into the outbox, also without a network, and are on disk when the call returns.
-/// Each is then stored once and in order, even if the app is killed. The timeline shows them as unsent until then.
+/// Messages, edits, deletions and reactions go into the outbox, even without a network, and are on disk when the call returns.
+/// The server then stores each once and in order, even if the app is killed. The timeline shows them as unsent until then.
 #[derive(uniffi::Object)]
 pub struct Chat {
     handle: Arc<Handle>,
@@ -44,29 +44,29 @@ impl Chat {
 
 #[uniffi::export]
 impl Chat {
-    /// 32 hexadecimal digits.
+    /// The id of the chat, as 32 hexadecimal digits.
     pub fn id(&self) -> String {
         self.channel.to_string()
     }
 
-    /// Whether the chat is encrypted from end to end. That follows from its id, and never changes.
+    /// Whether the chat is end-to-end encrypted. This follows from its id, and never changes.
     pub fn is_encrypted(&self) -> bool {
         self.channel.is_encrypted()
     }
 
-    /// Follows the messages of the chat.
+    /// Opens a stream of the chat's messages.
     pub async fn timeline(&self) -> Result<Arc<Timeline>> {
         let handle = Arc::clone(&self.handle);
         let channel = self.channel;
         self.handle.run(|_| async move { Timeline::open(handle, channel) }).await
     }
 
-    /// Sends a text. Returns its id among the unsent messages.
+    /// Sends a text. Returns the id that it has in the timeline's `unsent`.
     pub async fn send(&self, text: String) -> Result<u64> {
         self.send_draft(Draft { text, ..Draft::default() }).await
     }
 
-    /// Sends a message with files or mentions, or a reply. Returns its id among the unsent messages.
+    /// Sends a message with files or mentions, or a reply. Returns the id that it has in the timeline's `unsent`.
     pub async fn send_draft(&self, draft: Draft) -> Result<u64> {
         let entry = Entry::new(self.channel, SendKind::Message, None, &draft);
         let outbox = Arc::clone(&self.handle.outbox);
@@ -89,19 +89,20 @@ impl Chat {
         self.change(if added { SendKind::Reaction } else { SendKind::ReactionRemoval }, seq, emoji).await
     }
 
-    /// Tries an unsent message again that has failed.
+    /// Retries an unsent message that has failed.
     pub async fn retry(&self, unsent: u64) -> Result<()> {
         let outbox = Arc::clone(&self.handle.outbox);
         self.handle.run(|_| async move { outbox.retry(unsent) }).await
     }
 
-    /// Takes a message out of the outbox. That fails once the server may have it.
+    /// Takes a message out of the outbox. This fails once the server may have received the message.
     pub async fn discard(&self, unsent: u64) -> Result<()> {
         let outbox = Arc::clone(&self.handle.outbox);
         self.handle.run(|_| async move { outbox.discard(unsent) }).await
     }
 
-    /// Agrees that the users of a `NoKey` error will never read what this device sends to the group. Then retry the message.
+    /// Confirms that the users named in a `NoKey` error will never be able to read what this device sends to the group. Retry the
+    /// message afterwards.
     pub async fn send_without(&self, users: Vec<String>) -> Result<()> {
         let channel = self.channel;
         self.handle
@@ -112,13 +113,13 @@ impl Chat {
             .await
     }
 
-    /// Tells the others that the user is typing, if a timeline is open. Call it for every keystroke.
+    /// Notifies the other members that the user is typing, if a timeline is open. Call it for every keystroke.
     pub async fn typing(&self) -> Result<()> {
         let channel = self.channel;
         self.handle.run(|session| async move { Ok(session.client.typing(channel).await?) }).await
     }
 
-    /// Accepts or declines a chat that a stranger has begun. Sending to it accepts it too.
+    /// Accepts or declines a chat that a stranger has started. Sending a message to the chat also accepts it.
     pub async fn answer_request(&self, accepts: bool) -> Result<()> {
         let channel = self.channel;
         let change = throng_wire::frame::FlagChange::Accepted(accepts);
@@ -150,8 +151,8 @@ impl Chat {
             .await
     }
 
-    /// Saves a file of a message at a path, decrypted if necessary. The same call continues a download that was interrupted.
-    /// Never use the file's name as the path, because its sender has chosen it.
+    /// Saves a file of a message at a path, decrypted if necessary. Repeat the call to resume an interrupted download.
+    /// Never use the file's name as the path, because the sender chooses that name.
     pub async fn download(&self, seq: u64, file: String, path: String) -> Result<()> {
         let channel = self.channel;
         let seq = Seq(seq);

@@ -1,4 +1,4 @@
-//! A login on this device, and the ways to begin one.
+//! A login on this device, and the functions that create one.
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -27,7 +27,7 @@ pub struct Statuses(Mutex<Option<watch::Receiver<Status>>>);
 
 #[uniffi::export]
 impl Statuses {
-    /// Returns the present status at first, and then waits for a change. After `Ended`, it returns nothing.
+    /// The first call returns the current status, and later calls wait for a change. After `Ended`, it returns nothing.
     pub async fn next(&self) -> Option<Status> {
         let mut statuses = self.0.lock().await;
         let receiver = statuses.as_mut()?;
@@ -54,7 +54,7 @@ pub async fn sign_up(
     .await
 }
 
-/// Logs in as a new device. `otp` is the code of a second factor. From the next start on, call `resume` instead.
+/// Logs in as a new device. `otp` is the code of a second factor. On later starts, call `resume` instead.
 #[uniffi::export(default(otp = None))]
 pub async fn log_in(
     options: Options,
@@ -89,7 +89,7 @@ pub async fn with_login(options: Options, answer: String) -> Result<Arc<Client>>
     .await
 }
 
-/// Continues the login that the folder has, also without a network. Returns nothing if there is none.
+/// Resumes the login that is stored in the folder, even without a network. Returns nothing if the folder has no login.
 #[uniffi::export]
 pub async fn resume(options: Options) -> Result<Option<Arc<Client>>> {
     runtime::run(async move {
@@ -129,7 +129,8 @@ pub async fn connect(options: Options, tokens: Arc<dyn TokenSource>) -> Result<A
     .await
 }
 
-/// One user on this device. It connects and reconnects by itself, until it is shut down, or it and all its chats and lists are freed.
+/// One user on this device. It connects and reconnects by itself, until the app shuts it down or frees it along with all its
+/// chats and lists.
 #[derive(uniffi::Object)]
 pub struct Client(pub(crate) Arc<Handle>);
 
@@ -140,20 +141,20 @@ impl Client {
         self.0.session.user.to_string()
     }
 
-    /// Follows the state of the connection.
+    /// Opens a stream of the connection's status.
     pub fn statuses(&self) -> Arc<Statuses> {
         let mut statuses = self.0.session.status.subscribe();
         statuses.mark_changed();
         Arc::new(Statuses(Mutex::new(Some(statuses))))
     }
 
-    /// Follows the user's chats, newest first.
+    /// Opens a stream of the user's chats, newest first.
     pub async fn chats(&self) -> Result<Arc<ChatList>> {
         let handle = Arc::clone(&self.0);
         self.0.run(|_| async move { ChatList::open(handle) }).await
     }
 
-    /// The chat with this id, from a row of the list or from a notification. It needs no network.
+    /// Returns the chat with this id, which may come from a row of the list or from a notification. This needs no network.
     pub fn chat(&self, id: String) -> Result<Arc<Chat>> {
         Ok(Chat::new(&self.0, crate::error::id(&id)?))
     }
@@ -199,19 +200,19 @@ impl Client {
         Ok(Chat::new(&self.0, channel.await?))
     }
 
-    /// Has notifications sent to this device. `app` names a section of the server's settings for APNs or FCM, and `token` is the one
-    /// from the system, that of APNs in hexadecimal. Call this at every start, and when the token changes.
+    /// Registers this device for notifications. `app` names a section of the server's settings for APNs or FCM. `token` is the push
+    /// token from the operating system, in hexadecimal for APNs. Call this at every start, and when the token changes.
     pub async fn set_push_token(&self, app: String, token: String) -> Result<()> {
         let body = json!({"app": app, "token": token});
         self.0.run(|session| async move { session.ask(Method::PUT, PUSH, Some(&body)).await.map(drop) }).await
     }
 
-    /// Ends the notifications of this device.
+    /// Stops notifications to this device.
     pub async fn remove_push_token(&self) -> Result<()> {
         self.0.run(|session| async move { session.ask(Method::DELETE, PUSH, None).await.map(drop) }).await
     }
 
-    /// Closes the connection, after up to four seconds for unsent messages. Others see the user go offline.
+    /// Waits up to four seconds for unsent messages, and closes the connection. Others see the user go offline.
     pub async fn go_to_background(&self) -> Result<()> {
         self.0.session.is_in_background.store(true, Ordering::Relaxed);
         let handle = Arc::clone(&self.0);
@@ -252,7 +253,7 @@ impl Client {
             .await
     }
 
-    /// Makes any request of the HTTP interface as this user, such as `GET` of `/v1/search?q=lunch`. Body and answer are JSON.
+    /// Makes any request of the HTTP interface as this user, such as `GET` of `/v1/search?q=lunch`. The body and the response are JSON.
     #[uniffi::method(default(body = None))]
     pub async fn request(&self, method: String, path: String, body: Option<String>) -> Result<String> {
         self.0.run(|session| async move {
@@ -267,7 +268,7 @@ impl Client {
         .await
     }
 
-    /// Ends the client, after up to four seconds for unsent messages, and frees its folder. The login and the outbox remain.
+    /// Waits up to four seconds for unsent messages, stops the client, and releases its folder. The login and the outbox remain.
     pub async fn shut_down(&self) -> Result<()> {
         let handle = Arc::clone(&self.0);
         runtime::run(async move {
@@ -280,7 +281,7 @@ impl Client {
     }
 
     /// Ends the login and its notifications, and deletes its data on this device, including unsent messages. If the server
-    /// cannot be told, this fails, unless `force` is set; the user must then end the login from another device.
+    /// cannot be reached, this fails unless `force` is set. After a forced logout, the user must end the login from another device.
     #[uniffi::method(default(force = false))]
     pub async fn log_out(&self, force: bool) -> Result<()> {
         let handle = Arc::clone(&self.0);
@@ -319,7 +320,7 @@ async fn finish_work(Handle { session, outbox, .. }: &Handle) {
     }
 }
 
-/// Opens a folder, and deletes all that an earlier login has left there.
+/// Opens a folder, and deletes everything that an earlier login has left there.
 fn empty_folder(path: &str) -> Result<Folder> {
     let folder = Folder::open(path)?;
     if folder.get::<Login>(LOGIN)?.is_some() {

@@ -17,7 +17,7 @@ pub enum KeyState {
 }
 
 impl Session {
-    /// Lets timelines and lists read again what they could not.
+    /// Makes timelines and lists retry the messages that they could not decrypt.
     fn keys_changed(&self) {
         self.occasions.send_replace(());
         let _ = self.inbox.send(None);
@@ -40,7 +40,7 @@ impl Client {
     }
 
     /// Gives the user a key, and returns the recovery key. The user must keep it, because it is stored nowhere. With `replace`, a
-    /// user who has lost it gets a new one; that needs `POST /v1/me/key-permit` first, and locks the user's other devices.
+    /// user who has lost the recovery key gets a new key; that needs `POST /v1/me/key-permit` first, and locks the user's other devices.
     #[uniffi::method(default(replace = false))]
     pub async fn set_up_encryption(&self, replace: bool) -> Result<String> {
         self.0
@@ -71,7 +71,7 @@ impl Client {
             .await
     }
 
-    /// The 60 digits that this user and another one both see, unless one of them has a forged key.
+    /// The safety code for another user. Both users see the same 60 digits, unless one of them was given a forged key.
     pub async fn safety_code(&self, user: String) -> Result<String> {
         self.0
             .run_awake(|session| async move {

@@ -11,7 +11,7 @@ use throng_wire::{Cause, Code};
 /// Why something has failed. `detail` is an English sentence for the developer, whose wording may change.
 #[derive(Clone, Debug, PartialEq, thiserror::Error, uniffi::Error, Serialize, Deserialize)]
 pub enum ThrongError {
-    /// The server has refused it, and would do so again. `code` is a label of SPEC §14, such as `forbidden`.
+    /// The server has refused the request, and would do so again. `code` is a label of SPEC §14, such as `forbidden`.
     #[error("{code}: {detail}")]
     Refused { code: String, detail: String },
     /// An argument is wrong.
@@ -41,7 +41,7 @@ pub enum ThrongError {
     /// These members have not set up encryption, and could never read the message. In a group, it can be sent without them.
     #[error("some members have not set up encryption")]
     NoKey { users: Vec<String> },
-    /// A defect of the SDK. Please report it.
+    /// A bug in the SDK. Please report it.
     #[error("{detail}")]
     Internal { detail: String },
 }

@@ -1,4 +1,4 @@
-//! What the app's objects hold of a login.
+//! The handle through which the app's objects share a login.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, Weak};
@@ -13,7 +13,7 @@ use crate::session::{Login, Session, Status, TokenSource};
 
 type Turn = tokio::sync::Mutex<()>;
 
-/// The session ends with the last object that has this. Its own tasks hold only its parts.
+/// The session ends when the last object drops this handle. Background tasks hold only its fields, so they do not keep it alive.
 pub(crate) struct Handle {
     pub(crate) session: Arc<Session>,
     pub(crate) outbox: Arc<Outbox>,
@@ -40,7 +40,7 @@ impl Handle {
         Ok(Arc::new(Self { session, outbox, feeds: Feeds::default(), downloads: Mutex::default() }))
     }
 
-    /// Two downloads of one file into one folder would share their partial file.
+    /// Returns the lock for downloads of a file. Without it, two downloads into one folder would write to the same partial file.
     pub(crate) fn turn_to_download(&self, file: &str) -> Arc<Turn> {
         let mut downloads = runtime::lock(&self.downloads);
         downloads.retain(|_, turn| turn.strong_count() > 0);
@@ -63,7 +63,7 @@ impl Handle {
         self.run(work).await
     }
 
-    /// Does the work of a call from the app, until it is done or the session ends.
+    /// Runs a call from the app, until it completes or the session ends.
     pub(crate) async fn run<T, F>(&self, work: impl FnOnce(Arc<Session>) -> F) -> Result<T>
     where
         T: Send + 'static,

@@ -17,16 +17,16 @@ pub(crate) const UNSENT_MAX: usize = 1_000;
 /// Sent messages that stay in the outbox until timelines have their events.
 pub(crate) const SENT_KEPT: usize = 16;
 
-/// How often the outbox looks whether a send with an open outcome has been answered.
+/// How often the outbox checks whether a send with an unknown outcome has been answered.
 pub(crate) const ANSWER_POLL: Duration = Duration::from_millis(250);
 
-/// How long a send that waits for its answer keeps the keys of the device from other chats.
+/// How long a send that waits for its answer may block other chats from using the device's keys.
 pub(crate) const DEVICE_HOLD: Duration = Duration::from_secs(2);
 
 /// Messages that a timeline loads at once, and that it keeps on disk.
 pub(crate) const TIMELINE_PAGE: usize = 50;
 
-/// Events that it asks for at once, and how many times, to find that many.
+/// Events in one request of a timeline, and the most requests that it makes for one page of messages.
 pub(crate) const PAGE_EVENTS: u16 = 100;
 pub(crate) const PAGES_AT_ONCE: usize = 10;
 
@@ -40,7 +40,7 @@ pub(crate) const SENDERS_MAX: usize = 10_000;
 /// A timeline is written to disk this long after a change.
 pub(crate) const SAVE_AFTER: Duration = Duration::from_secs(1);
 
-/// Least time between two requests for the list of chats.
+/// Minimum time between two requests for the list of chats.
 pub(crate) const LIST_REFRESH: Duration = Duration::from_secs(1);
 
 /// The inbox learns of an event after the sessions do, so the list is loaded once more this long after a change.
@@ -55,7 +55,7 @@ pub(crate) const INBOX_CHANGES_MAX: usize = 256;
 /// Characters of a message that a row of the list shows.
 pub(crate) const PREVIEW_CHARS: usize = 200;
 
-/// After this time, the next message has its sender's present name.
+/// After this time, the names of senders are loaded again.
 pub(crate) const NAMES_LIFE: Duration = Duration::from_secs(300);
 
 /// How long a start waits for the app's token source, if it has the token of the last run.

@@ -19,13 +19,13 @@ use crate::session::Session;
 /// The key of the first rows in the folder.
 const CHATS: &str = "chats";
 
-/// A chat with all that its row shows.
+/// A chat with everything that its row shows.
 #[derive(Clone, Debug, PartialEq, uniffi::Record, Serialize, Deserialize)]
 pub struct ChatRow {
     pub id: String,
-    /// The name of a group, or the display name of the other user. It is empty if there is none.
+    /// The name of a group, or the display name of the other user. It is empty if no name is set.
     pub title: String,
-    /// The other user of a direct chat. In an encrypted one, it is missing until the keys have confirmed it.
+    /// The other user of a direct chat. In an encrypted chat, it is missing until the keys have confirmed who that is.
     pub peer: Option<Person>,
     pub is_encrypted: bool,
     /// The beginning of the newest message. It may be empty if other events have followed it, or if it cannot be read yet.
@@ -38,17 +38,17 @@ pub struct ChatRow {
     pub is_archived: bool,
 }
 
-/// The list of chats at one moment. With `is_loading` or an `error`, the rows are those that were known before.
+/// A snapshot of the list of chats. With `is_loading` or an `error`, it has the last known rows.
 #[derive(Clone, Debug, PartialEq, uniffi::Record)]
 pub struct ChatListState {
     /// Newest first, without the chats that the user has left.
     pub rows: Vec<ChatRow>,
-    /// The chats that strangers have begun, and that the user has neither accepted nor declined. They have no preview or time.
+    /// The chats that strangers have started, and that the user has neither accepted nor declined. They have no preview or time.
     pub requests: Vec<ChatRow>,
     /// Whether the user has older chats.
     pub has_more: bool,
     pub is_loading: bool,
-    /// Why the list is not up to date. It tries again by itself.
+    /// Why the list is not up to date. The client retries automatically.
     pub error: Option<ThrongError>,
 }
 
@@ -63,8 +63,8 @@ pub struct ChatList {
 
 #[uniffi::export]
 impl ChatList {
-    /// Returns the present state at first, and then waits for a change. A slow reader skips states. Once the client has ended, it
-    /// returns nothing.
+    /// The first call returns the current state, and later calls wait for a change. A slow reader skips states. Once the client has
+    /// ended, this returns nothing.
     pub async fn next(&self) -> Option<ChatListState> {
         let mut states = self.states.lock().await;
         states.changed().await.ok()?;
@@ -144,9 +144,9 @@ struct Loader {
     /// The cursor after the last row.
     next: Option<String>,
     is_loaded: bool,
-    /// The rows that the folder has.
+    /// The rows that are stored in the folder.
     saved: Vec<ChatRow>,
-    /// The newest event of each request when it got its name.
+    /// The newest event of each request at the time when its name was loaded.
     named: std::sync::Mutex<HashMap<String, u64>>,
 }
 
@@ -192,7 +192,7 @@ impl Loader {
         }
     }
 
-    /// Loads the first page or the one after a cursor. Returns whether that has worked.
+    /// Loads the first page or the one after a cursor. Returns whether it succeeded.
     async fn load(&mut self, cursor: Option<String>) -> bool {
         let failed =
             |error| self.state.send_modify(|state| (state.is_loading, state.error) = (false, Some(error)));
@@ -206,7 +206,7 @@ impl Loader {
             self.next = next;
         } else {
             self.save(|rows| rows.clone_from(&page));
-            // If the page ends with a chat that has moved, others that have may lie behind it.
+            // If the page ends with a chat that has moved, more such chats may follow it.
             let joins = page.last().is_some_and(|last| {
                 rows.iter().any(|row| (&row.id, row.time_ms) == (&last.id, last.time_ms))
             });
@@ -236,7 +236,7 @@ impl Loader {
         Ok((rows, next))
     }
 
-    /// The inbox leaves these out. Only a new one, or a group with new events, needs further requests for its name.
+    /// Loads the chats that await consent, which the inbox omits. A name is fetched only for a new chat, or a group with new events.
     async fn requests(&self) -> Result<Vec<ChatRow>> {
         let Page { channels, .. } = self.session.get("/v1/requests").await?;
         let heads = channels.iter().map(|item| (item.id.clone(), item.head)).collect();
@@ -269,7 +269,7 @@ impl Loader {
             events.rfind(|event| event.kind == "message" && event.state.as_deref() != Some("erased"));
         let mut preview = message.and_then(|message| message.text.clone()).unwrap_or_default();
         if channel.is_encrypted() {
-            // The server's word does not count next to a lock.
+            // The peer and the text of an encrypted chat come from the keys, because the server is not trusted.
             (item.peer, preview) =
                 self.decrypted(channel, message.map(|it| Seq(it.seq))).await.unwrap_or_default();
         }
@@ -295,14 +295,14 @@ impl Loader {
         let peer = device.peer(channel).await?.map(|peer| peer.to_string());
         let Some(seq) = seq else { return Ok((peer, String::new())) };
         if device.cursor(channel)? + 1 == seq.0 {
-            let _ = device.update(channel).await; // a new message; a longer past is left to the device's upkeep
+            let _ = device.update(channel).await; // a new message; the device catches up on longer gaps in the background
         }
         let body = device.message(channel, seq)?.map(|message| message.content.body).unwrap_or_default();
         Ok((peer, String::from_utf8_lossy(&body).into()))
     }
 }
 
-/// Updates the numbers of a row at once, and also those of rows below the first page. Returns whether anything has changed.
+/// Updates the counts of a row immediately, even if it is beyond the first page. Returns whether anything has changed.
 fn apply(entry: &SyncEntry, rows: &mut Vec<ChatRow>) -> bool {
     let id = entry.channel.to_string();
     if entry.has_left {

@@ -23,7 +23,7 @@ impl Drop for Task {
     }
 }
 
-/// Does the work of a call from the app. If the app cancels the call, the work ends too.
+/// Runs a call from the app. If the app cancels the call, the work ends too.
 pub(crate) async fn run<T: Send + 'static>(
     work: impl Future<Output = Result<T>> + Send + 'static,
 ) -> Result<T> {
@@ -58,7 +58,7 @@ pub(crate) async fn without_panic<T>(work: impl Future<Output = T>) -> Result<T>
     })
 }
 
-/// A panic has ended the call or the client that it belonged to, so others may go on.
+/// Ignores poisoning: a panic has already ended the affected call or client, and the others can continue.
 pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -10,17 +10,17 @@ use crate::feed::{Feed, Loaded, Message};
 use crate::handle::Handle;
 use crate::outbox::{Entry, Unsent};
 
-/// A chat at one moment. With `is_loading` or an `error`, the messages are those that were known before.
+/// A snapshot of a chat. With `is_loading` or an `error`, it has the last known messages.
 #[derive(Clone, Debug, PartialEq, uniffi::Record)]
 pub struct TimelineState {
     /// Oldest first, with their edits and reactions applied.
     pub messages: Vec<Message>,
-    /// What this device has yet to send. A message moves from here to `messages` in one step.
+    /// The messages that this device has yet to send. A message moves from here to `messages` in one step.
     pub unsent: Vec<Unsent>,
     /// Whether older messages can be loaded.
     pub has_older: bool,
     pub is_loading: bool,
-    /// Why the timeline is not up to date. It tries again by itself.
+    /// Why the timeline is not up to date. The client retries automatically.
     pub error: Option<ThrongError>,
 }
 
@@ -50,8 +50,8 @@ impl Timeline {
 
 #[uniffi::export]
 impl Timeline {
-    /// Returns the present state at first, and then waits for a change. A slow reader skips states. Once the client has ended, it
-    /// returns nothing.
+    /// The first call returns the current state, and later calls wait for a change. A slow reader skips states. Once the client has
+    /// ended, this returns nothing.
     pub async fn next(&self) -> Option<TimelineState> {
         let Reader { loaded, outbox, last } = &mut *self.reader.lock().await;
         loop {

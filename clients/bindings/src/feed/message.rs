@@ -8,17 +8,17 @@ use throng_wire::{AttributesRef, Event, ReactionCount};
 use super::ReaderChange;
 use crate::people::Person;
 
-/// What a line of a timeline is.
+/// The kind of a line in a timeline.
 #[derive(Clone, Copy, Debug, PartialEq, uniffi::Enum, Serialize, Deserialize)]
 pub enum MessageKind {
     /// A message with text or files.
     Text,
-    /// A notice of your backend.
+    /// A notice from your backend.
     System,
-    /// The sender has begun a call.
+    /// The sender has started a call.
     Call,
     Deleted,
-    /// An encrypted message that this device cannot read, for the reason in its text. It may become readable later.
+    /// An encrypted message that this device cannot read. Its `text` gives the reason. It may become readable later.
     Unreadable,
     /// The `subject` has joined, or the sender has added them.
     Joined,
@@ -28,7 +28,7 @@ pub enum MessageKind {
     Readers,
 }
 
-/// A file of a message. Its sender has written this description, so it may be untrue.
+/// A file of a message. The sender supplies these details, so they may be false.
 #[derive(Clone, Debug, PartialEq, uniffi::Record, Serialize, Deserialize)]
 pub struct FileInfo {
     pub id: String,
@@ -57,7 +57,7 @@ pub struct Reaction {
 /// A message, or another event that people see.
 #[derive(Clone, Debug, PartialEq, uniffi::Record, Serialize, Deserialize)]
 pub struct Message {
-    /// Its number in the chat. Numbers rise, and skip events such as reactions.
+    /// Its number in the chat. Numbers increase, but have gaps where events such as reactions were stored.
     pub seq: u64,
     pub kind: MessageKind,
     pub sender: Person,
@@ -73,9 +73,9 @@ pub struct Message {
     pub reply_to: Option<u64>,
     /// The `seq` of the first message of its thread.
     pub thread: Option<u64>,
-    /// Who has joined or left.
+    /// The person who has joined or left.
     pub subject: Option<Person>,
-    /// In an encrypted chat, a line of any kind may have these.
+    /// Changes to the readers of an encrypted chat. A line of any kind may have them.
     pub reader_changes: Vec<ReaderChange>,
 }
 
@@ -105,7 +105,7 @@ impl Message {
         self.reply_to = attributes.reply_to().map(|seq| seq.0);
     }
 
-    /// The kind of a message, by the attributes that only servers set. In an encrypted chat, none counts as a notice (SPEC W-ATT-7).
+    /// The kind of a message, by the attributes that only servers set. An encrypted chat has no notices (SPEC W-ATT-7).
     pub(super) fn kind_of(attributes: AttributesRef<'_>, is_encrypted: bool) -> MessageKind {
         match (attributes.get(CALL), attributes.get(SYSTEM)) {
             (Some(_), _) => MessageKind::Call,

@@ -26,11 +26,11 @@ use crate::people::Person;
 use crate::runtime::{Task, lock};
 use crate::session::Session;
 
-/// What the timelines of a chat show, apart from the outbox.
+/// The state that the timelines of a chat show, without the unsent messages.
 #[derive(Clone, Default)]
 pub(crate) struct Loaded {
     pub(crate) messages: Vec<Message>,
-    /// The newest event that they reflect.
+    /// The newest event that the messages reflect.
     pub(crate) mark: Mark,
     /// The newest event from the outbox of this device.
     pub(crate) own: Seq,
@@ -74,7 +74,7 @@ fn key(channel: ChannelId) -> String {
     format!("timeline/{channel}")
 }
 
-/// Reads the chat, and begins again after a failure or a restore of the server.
+/// Reads the chat, and starts over after a failure or a restore of the server.
 async fn follow(
     session: Arc<Session>,
     channel: ChannelId,
@@ -119,12 +119,13 @@ struct Window {
     lines: BTreeMap<Seq, Line>,
     senders: HashMap<MemberNo, Person>,
     named_at: Instant,
-    /// The event before the first one that was read, and that before the oldest one that the server has.
+    /// The event before the first one that was loaded.
     start: Seq,
+    /// The event before the oldest one that the server has.
     floor: Seq,
     mark: Mark,
     own: Seq,
-    /// The number of lines beyond which the oldest go.
+    /// The number of lines beyond which the oldest are dropped.
     size: usize,
     save_at: Option<Instant>,
 }
@@ -161,7 +162,7 @@ impl Window {
         loop {
             tokio::select! {
                 mut next = events.next() => {
-                    // One state for all that has arrived.
+                    // Events that have already arrived are shown together, as one new state.
                     for taken in 1.. {
                         match next {
                             Some(SubscriptionEvent::Event { event, messages, state }) => self.receive(event, messages, state).await?,
@@ -366,7 +367,7 @@ impl Window {
         Ok(())
     }
 
-    /// One request names a member and the next 199.
+    /// Returns a member's profile. One request loads it along with those of the next 199 members.
     async fn sender(&mut self, member: MemberNo) -> Result<Person> {
         if self.senders.len() > SENDERS_MAX || self.named_at.elapsed() > NAMES_LIFE {
             (self.senders, self.named_at) = (HashMap::new(), Instant::now());
@@ -390,7 +391,7 @@ fn set_decrypted(
     read: std::result::Result<Decrypted, Unreadable>,
     reactions: &[throng_wire::ReactionCount],
 ) {
-    // The signature proves the sender. A server that names another one lies.
+    // The signature proves the sender. If the server reports another sender, the message is not trusted.
     let is_proven =
         |read: &Decrypted| message.sender.id.is_empty() || read.sender.to_string() == message.sender.id;
     match read.and_then(|read| if is_proven(&read) { Ok(read) } else { Err(Unreadable::Untrusted) }) {

@@ -1,4 +1,4 @@
-//! Changes of who can read an encrypted chat.
+//! Changes to the readers of an encrypted chat.
 
 use serde::{Deserialize, Serialize};
 use throng_client::encryption as mls;
@@ -16,11 +16,11 @@ pub enum Access {
     NewKey,
     /// The user has no device, and can read this after a recovery.
     Awaited,
-    /// New keys have left this device out.
+    /// This device was excluded from the chat's new keys.
     ShutOut,
 }
 
-/// A change of who can read an encrypted chat. It comes from the keys and not from the server, so always show it.
+/// A change to the readers of an encrypted chat. It comes from the keys and not from the server, so always show it.
 #[derive(Clone, Debug, PartialEq, uniffi::Record, Serialize, Deserialize)]
 pub struct ReaderChange {
     /// The id of the user.

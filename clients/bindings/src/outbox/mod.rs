@@ -1,6 +1,6 @@
-//! What the user has written and the server has not stored yet.
+//! Messages that the user has written and the server has not stored yet.
 //!
-//! The outbox of `throng-client` takes finished bytes. A file must be uploaded first, and encryption needs the members' present
+//! The outbox of `throng-client` takes finished bytes. A file must be uploaded first, and encryption needs the members' current
 //! keys, so messages wait here, and each chat hands over one at a time (`sender.rs`).
 
 mod sender;
@@ -26,8 +26,8 @@ use crate::session::Session;
 #[derive(Clone, Debug, uniffi::Record)]
 pub struct Attachment {
     pub path: String,
-    /// Whether a picture keeps every byte. Otherwise the server removes its metadata, such as the position, and makes a thumbnail.
-    /// It cannot do that in an encrypted chat, so there the app must remove the metadata, and set this.
+    /// Whether a picture is sent unchanged. Otherwise the server removes its metadata, such as the location, and makes a thumbnail.
+    /// The server cannot do that in an encrypted chat, so there the app must remove the metadata itself, and set this flag.
     #[uniffi(default = false)]
     pub as_file: bool,
 }
@@ -35,10 +35,10 @@ pub struct Attachment {
 /// A message to send.
 #[derive(Clone, Debug, Default, uniffi::Record)]
 pub struct Draft {
-    /// The web app reads it as Markdown.
+    /// The web app renders the text as Markdown.
     #[uniffi(default = "")]
     pub text: String,
-    /// At most ten.
+    /// At most ten files.
     #[uniffi(default = [])]
     pub files: Vec<Attachment>,
     /// The `seq` of the message that it answers.
@@ -52,7 +52,7 @@ pub struct Draft {
     pub mentions: Vec<u32>,
 }
 
-/// What an unsent message does.
+/// The kind of an unsent message.
 #[derive(Clone, Copy, Debug, PartialEq, uniffi::Enum, Serialize, Deserialize)]
 pub enum SendKind {
     Message,
@@ -62,7 +62,7 @@ pub enum SendKind {
     ReactionRemoval,
 }
 
-/// A message, or a change of one, that the server has not stored yet.
+/// A message, or a change to one, that the server has not stored yet.
 #[derive(Clone, Debug, PartialEq, uniffi::Record)]
 pub struct Unsent {
     pub id: u64,
@@ -73,9 +73,9 @@ pub struct Unsent {
     pub text: String,
     /// The paths of the outbox's copies of its files.
     pub files: Vec<String>,
-    /// How much of those has been uploaded, from 0 to 1.
+    /// The progress of the files' upload, from 0 to 1.
     pub progress: f64,
-    /// Why it was not sent. It then stays until the app retries or discards it, and later messages go ahead.
+    /// Why the send failed. A failed message stays until the app retries or discards it, and does not hold up later messages.
     pub failure: Option<ThrongError>,
 }
 
@@ -91,19 +91,19 @@ pub(crate) struct Entry {
     thread: Option<u64>,
     mentions: Vec<u32>,
     files: Vec<Copy>,
-    /// Set once the server may have it: any event of this device after this number is this entry's.
+    /// Set once the server may have received the entry. Any event of this device after this number belongs to the entry.
     after: Option<u64>,
     failure: Option<ThrongError>,
     #[serde(skip)]
     progress: f64,
-    /// Its event, once it is stored. It is then only in memory.
+    /// The number of its event, once the server has stored it. From then on, the entry exists only in memory.
     #[serde(skip)]
     seq: Option<u64>,
 }
 
 #[derive(Clone, Serialize, Deserialize)]
 struct Copy {
-    /// Below the folder, whose own path changes when iOS updates an app.
+    /// Relative to the folder, whose path changes when iOS updates an app.
     path: String,
     as_file: bool,
     /// The upload that has begun, as JSON.
@@ -193,11 +193,11 @@ pub(crate) struct Outbox {
 }
 
 impl Outbox {
-    /// Continues with what the last run has left.
+    /// Loads the entries that the last run has left, and starts to send them.
     pub(crate) fn open(session: &Arc<Session>) -> Result<Arc<Self>> {
         let folder = &session.folder;
         let entries: Vec<Entry> = folder.all("outbox/")?;
-        // A run may have ended between the copies and their row.
+        // A run may have ended after it copied the files and before it wrote their row.
         for copies in std::fs::read_dir(folder.file("outbox")).into_iter().flatten().flatten() {
             if !entries.iter().any(|entry| folder.file(&entry.key()) == copies.path()) {
                 std::fs::remove_dir_all(copies.path())?;
@@ -302,7 +302,7 @@ impl Outbox {
         Ok(())
     }
 
-    /// What a timeline shows as unsent, if it has the events through `head`, and the newest of this device is `own`.
+    /// Returns the unsent messages for a timeline that has the events through `head`. `own` is its newest event from this device.
     pub(crate) fn unsent(&self, channel: ChannelId, head: u64, own: u64) -> Vec<Unsent> {
         let channel = channel.to_string();
         let has_arrived = |entry: &Entry| {

@@ -6,7 +6,7 @@
 //!
 //! The app may be killed at any point. If the next run finds the note, the outbox of `throng-client` may hold the message, or the
 //! server may. So the sender waits until that outbox is empty for the chat, and looks for an event of this device after the noted
-//! head. Only if there is none does it send the entry again.
+//! head. It sends the entry again only if it finds no such event.
 
 use std::sync::Arc;
 
@@ -37,7 +37,7 @@ struct Sender {
     session: Arc<Session>,
     outbox: Arc<Outbox>,
     channel: ChannelId,
-    /// An event that no send of this device follows, if one is known.
+    /// An event at or after the last send of this device, if one is known.
     head: Option<Seq>,
 }
 
@@ -56,7 +56,7 @@ impl Sender {
                     let mut occasions = session.occasions.subscribe();
                     let _ = tokio::time::timeout(RETRY_AFTER, occasions.changed()).await;
                 }
-                // The outcome is open, so the note stays for the next run.
+                // The outcome is unknown, so the note stays for the next run.
                 Err(error @ (ThrongError::Storage { .. } | ThrongError::Closed | ThrongError::LoggedOut))
                     if self.outbox.get(entry.id)?.after.is_some() =>
                 {
@@ -71,7 +71,7 @@ impl Sender {
         Ok(())
     }
 
-    /// The entry with an open outcome comes first, even if an older one was retried meanwhile.
+    /// The entry with an unknown outcome comes first, even if an older one was retried meanwhile.
     fn next(&self) -> Option<Entry> {
         let channel = self.channel.to_string();
         let entries = self.outbox.entries.borrow();
@@ -105,7 +105,7 @@ impl Sender {
         }
         let encryption = session.encryption().await?;
         let mut device = encryption.device().await;
-        // Slow mode can hold a send for hours, and all encrypted chats need the device. The client goes on without it.
+        // Slow mode can hold a send for hours, and all encrypted chats need the device. The client retries without holding it.
         let is_held = async {
             loop {
                 tokio::time::sleep(DEVICE_HOLD).await;
@@ -125,7 +125,7 @@ impl Sender {
         Ok(self.session.store.unsent().await?.iter().any(|send| send.channel == self.channel))
     }
 
-    /// Finds the event of a send whose outcome is open.
+    /// Finds the event of a send whose outcome is unknown.
     async fn find(&self, mut after: Seq) -> Result<Option<Seq>> {
         let Self { session, channel, .. } = self;
         while self.is_in_client().await? {
@@ -169,7 +169,7 @@ impl Sender {
             files.push(match resumed {
                 Ok(Some(file)) => file,
                 Err(error) if error.is_temporary() => return Err(error),
-                // An upload ends after 12 hours.
+                // An upload expires after 12 hours.
                 Ok(None) | Err(_) => self.upload(entry, index, &self.begin(entry, index).await?).await?,
             });
         }

@@ -31,7 +31,7 @@ pub(crate) struct Login {
     pub(crate) access_token: String,
     /// Only accounts have one.
     pub(crate) refresh_token: Option<String>,
-    /// Set while the answer to a refresh is open. With another id, the server would take the repeat for a thief's.
+    /// Set while a refresh is unanswered. If the retry had another id, the server would treat the token as stolen.
     pub(crate) request_id: Option<String>,
 }
 

@@ -1,4 +1,4 @@
-//! What all objects of one login share, and the tasks that begin and end it.
+//! The state that all objects of one login share, and the tasks that begin and end it.
 
 mod login;
 
@@ -22,7 +22,7 @@ use crate::limits::{INBOX_CHANGES_MAX, RETRY_AFTER, SESSION_WAIT};
 use crate::options::Options;
 use crate::runtime::{Task, lock, without_panic};
 
-/// The state of a client's connection. Messages can be written in every state but the last.
+/// The state of a client's connection. Messages can be written in every state except `Ended`.
 #[derive(Clone, Debug, PartialEq, uniffi::Enum)]
 pub enum Status {
     Connecting,
@@ -36,7 +36,7 @@ pub enum Status {
     },
     /// The app is in the background.
     Paused,
-    /// The client does nothing any more.
+    /// The client has stopped permanently.
     Ended {
         error: ThrongError,
     },
@@ -54,7 +54,7 @@ pub(crate) struct Session {
     /// Set from the first connection on.
     pub(crate) encryption: Mutex<Option<Arc<Encryption>>>,
     pub(crate) status: watch::Sender<Status>,
-    /// Changes with the status and with the keys, when what has failed is worth another try.
+    /// Signals a change of the status or the keys, after which failed work is worth another try.
     pub(crate) occasions: watch::Sender<()>,
     /// A changed row of the inbox, or `None` if some chat has new events.
     pub(crate) inbox: broadcast::Sender<Option<SyncEntry>>,
