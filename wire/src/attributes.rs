@@ -40,7 +40,7 @@ pub const SILENT: u16 = 7;
 /// The message began a call. The value is one byte: 1 for video, 0 for voice. Only servers set it.
 pub const CALL: u16 = 8;
 
-/// A backend has sent the message for a user, as a notice of its own. The value is empty. Gateways refuse it in a PUBLISH.
+/// The message is a notice that a backend has sent on behalf of a user. The value is empty. Gateways refuse it in a PUBLISH.
 pub const SYSTEM: u16 = 9;
 
 /// The first id for applications. Servers store these attributes and return them unchanged. All lower ids are reserved

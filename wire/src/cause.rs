@@ -1,7 +1,7 @@
 //! The causes of refusals. A [`Code`] tells a program how to go on. A cause has one code, and tells the program's author what
 //! was wrong and what to change (SPEC W-ERR-6).
 //!
-//! A cause must not say more than its sender may know: all that a stranger learns about a channel is [`Cause::NotMember`].
+//! A cause must not reveal more than the sender of the request may know: all that a stranger learns about a channel is [`Cause::NotMember`].
 
 use core::fmt;
 
@@ -24,7 +24,7 @@ macro_rules! causes {
                 match self { $(Self::$name => Code::$code,)* }
             }
 
-            /// What was wrong, and what to change.
+            /// The sentence that explains the refusal and its remedy.
             pub const fn sentence(self) -> &'static str {
                 match self { $(Self::$name => $sentence,)* }
             }
@@ -133,7 +133,7 @@ causes! {
     MessageIdTaken CONFLICT
         "This client_msg_id or Idempotency-Key was used for another message. Use a new one for each.";
     Forgotten UNKNOWN_OUTCOME
-        "The channel no longer knows whether it has stored this send. Look in its history before you send it anew.";
+        "The channel no longer knows whether it has stored this send. Look in its history before you send it again.";
     Kind UNSUPPORTED
         "Clients cannot send this kind of event, or not with these attributes or this body. Applications use attributes from 64 on.";
     EventNumber UNSUPPORTED

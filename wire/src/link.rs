@@ -223,7 +223,7 @@ pub struct Refusal {
     pub leader: Option<NodeId>,
     /// With [`Code::RATE_LIMITED`]: the limit that was reached.
     pub limit: Option<Limit>,
-    /// What was wrong, if the code does not say it all.
+    /// The exact cause, if the code has several.
     pub cause: Option<Cause>,
 }
 

@@ -1,4 +1,4 @@
-"""What is the same in all three languages, tested once in Python. `THRONG_URL` names a node, and `THRONG_TOKEN` a command that
+"""Tests the behaviour that all three languages share, in Python. `THRONG_URL` names a node, and `THRONG_TOKEN` a command that
 prints a token for the user whose name follows it."""
 
 import asyncio

@@ -28,7 +28,7 @@ pub(crate) struct Problem {
     /// What to do.
     #[schema(example = "retry")]
     rule: &'static str,
-    /// What was wrong and what to change, for people.
+    /// A sentence for people that explains the error and its remedy.
     detail: String,
     /// Wait this long before a retry, milliseconds.
     #[serde(skip_serializing_if = "Option::is_none")]

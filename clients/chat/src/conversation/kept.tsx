@@ -1,4 +1,4 @@
-/** What was written where the user can no longer send it. */
+/** Text that the user has written in a place where it can no longer be sent. */
 
 import { useSession, useView } from "../ui/hooks.ts";
 

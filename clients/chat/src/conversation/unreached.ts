@@ -3,10 +3,10 @@
 import { EVERYONE, type Mentionable, unreached } from "../model/mentions.ts";
 import type { Session } from "../session/session.ts";
 
-/** What other chat systems write for everyone. */
+/** The names that mention everyone in other chat systems. */
 const ALIASES = ["all", "channel", "here"];
 
-/** What the sender must be told about the names in a text, or nothing. `place`: a chat, or a thread in it. */
+/** The sender's warning about the names in a text, if one is needed. `place`: a chat, or a thread in it. */
 export async function whyUnreached(
   session: Session,
   place: string,

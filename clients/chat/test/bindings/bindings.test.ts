@@ -37,7 +37,7 @@ const there = (script: string) => execFileSync("nsenter", [`--net=/proc/${networ
 
 let address = 1;
 
-/** Gives the phones a new address. What goes to the old one is lost. */
+/** Gives the phones a new address. Packets to the old one are lost. */
 function changeAddress(): void {
   address += 1;
   there(`ip address flush dev phone; ip address add 10.0.0.${address}/24 dev phone; ip route add default via 10.0.0.1`);

@@ -117,7 +117,7 @@ pub enum ClientEvent {
         client_msg_id: ClientMsgId,
         /// Why it was refused. After [`Code::UNKNOWN_OUTCOME`], the message may still be in the history.
         code: Code,
-        /// What was wrong, and what to change (SPEC W-ERR-6).
+        /// A sentence that explains the refusal and its remedy (SPEC W-ERR-6).
         detail: String,
     },
     /// The next event of a subscribed channel.
@@ -149,7 +149,7 @@ pub enum ClientEvent {
         channel: ChannelId,
         /// Why it ended.
         code: Code,
-        /// What was wrong, and what to change (SPEC W-ERR-6).
+        /// A sentence that explains the cause and its remedy (SPEC W-ERR-6).
         detail: String,
     },
     /// The history cannot be continued from the cursor. Events before `floor` are no longer available, and the

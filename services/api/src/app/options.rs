@@ -46,7 +46,7 @@ pub struct IntegrationOptions {
     pub bots_per_account: u8,
     /// The URLs of outgoing webhooks that need neither TLS nor a public address.
     pub private_urls: Vec<String>,
-    /// Whether the tokens that backends ask for let their users create chats and add people, unless a backend says so itself.
+    /// Whether a backend's users may create chats and add people, if the request for their token has no `may_add`.
     pub users_may_add: Option<bool>,
 }
 

@@ -121,7 +121,7 @@ enum CallKind {
     Video,
 }
 
-/// What has become of a call.
+/// The state of a call.
 #[derive(Clone, Copy, Serialize, ToSchema)]
 #[serde(rename_all = "lowercase")]
 enum CallState {
@@ -132,7 +132,7 @@ enum CallState {
     Lost,
 }
 
-/// What has become of a message. If it is erased, its content is gone.
+/// Whether a message was edited or erased. An erased message has no content.
 #[derive(Clone, Copy, Serialize, ToSchema)]
 #[serde(rename_all = "lowercase")]
 enum MessageState {

@@ -65,7 +65,7 @@ pub(crate) struct ChannelRecords {
 pub(crate) struct Wanted {
     /// The name of a value in `data`. Without it, `value` is an `own_id`.
     name: Option<String>,
-    /// What it must be, exactly.
+    /// The value to find. It must match exactly.
     value: String,
     /// The `next` of the previous page.
     #[param(pattern = "^[0-9a-f]{32}$")]

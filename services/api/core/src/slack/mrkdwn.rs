@@ -42,7 +42,7 @@ pub(super) fn escaped(text: &str) -> String {
     text.split_inclusive(char::is_whitespace).map(escape).collect()
 }
 
-/// Apps see no markup in an address, and an underscore within a word is none.
+/// Whether apps would format a word. They find no emphasis in a URL, or at an underscore inside a word.
 fn has_markup(word: &str) -> bool {
     let has_outer_underscore = word
         .split(|letter: char| !letter.is_alphanumeric() && letter != '_')
