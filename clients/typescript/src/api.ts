@@ -60,7 +60,8 @@ export interface ConnectOptions {
    */
   lists?: boolean;
   /**
-   * From `@throng/client/encryption`. Without it, encrypted channels show ciphertext, and sends to them are rejected.
+   * From `@throng/client/encryption`. Without it, the messages of encrypted channels have no text and are `unreadable`,
+   * and sends to these channels are rejected.
    */
   encryption?: Encryption;
   /** Name and version of the app, for the server's logs. */
