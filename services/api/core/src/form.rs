@@ -1,5 +1,7 @@
 //! Bodies of the type `multipart/form-data` (RFC 7578), as `curl -F` and HTML forms send them.
 
+use std::borrow::Cow;
+
 use crate::limits::FORM_FIELDS_MAX;
 
 /// A field of a form.
@@ -23,11 +25,7 @@ pub fn fields(body: &[u8]) -> Option<Vec<Field<'_>>> {
         let (part, after) = split(rest, &boundary)?;
         let (head, value) = split(part, b"\r\n\r\n")?;
         let head = String::from_utf8_lossy(head);
-        fields.push(Field {
-            name: parameter(&head, "name")?,
-            file_name: parameter(&head, "filename"),
-            value,
-        });
+        fields.push(Field { name: parameter(&head, "name")?, file_name: file_name(&head), value });
         if after.starts_with(b"--") {
             return Some(fields);
         }
@@ -36,16 +34,44 @@ pub fn fields(body: &[u8]) -> Option<Vec<Field<'_>>> {
     None
 }
 
-/// A parameter of Content-Disposition. Browsers and curl write a quotation mark in it as `%22`.
+/// Reads UTF-8, or else Latin-1, which older programs on Windows send. A text with some valid UTF-8 beyond ASCII is only damaged.
+pub fn text(bytes: &[u8]) -> Cow<'_, str> {
+    match !bytes.is_ascii() && bytes.utf8_chunks().all(|chunk| chunk.valid().is_ascii()) {
+        true => bytes.iter().copied().map(char::from).collect(),
+        false => String::from_utf8_lossy(bytes),
+    }
+}
+
+/// .NET writes `filename*` (RFC 8187). Other programs may percent-encode `filename` (RFC 7578 §4.2), and browsers do so for `"`.
+fn file_name(head: &str) -> Option<String> {
+    let extended =
+        parameter(head, "filename*").and_then(|value| Some(value.splitn(3, '\'').nth(2)?.to_owned()));
+    let name = extended.or_else(|| parameter(head, "filename"))?;
+    Some(percent_decoded(&name).unwrap_or_else(|| name.replace("%22", "\"")))
+}
+
+/// Returns `None` unless every `%` begins an escape and the result is UTF-8.
+fn percent_decoded(text: &str) -> Option<String> {
+    let mut parts = text.split('%');
+    let mut bytes = Vec::from(parts.next()?);
+    for part in parts {
+        let (digits, rest) = part.split_at_checked(2).filter(|_| !part.starts_with('+'))?;
+        bytes.push(u8::from_str_radix(digits, 16).ok()?);
+        bytes.extend(rest.bytes());
+    }
+    String::from_utf8(bytes).ok()
+}
+
+/// A parameter of Content-Disposition.
 fn parameter(head: &str, name: &str) -> Option<String> {
     let line = head.lines().find(|line| line.to_ascii_lowercase().starts_with("content-disposition:"))?;
     let (_, rest) =
         line.split_once(&format!("; {name}=")).or_else(|| line.split_once(&format!(";{name}=")))?;
-    let value = match rest.strip_prefix('"') {
-        Some(quoted) => quoted.split_once('"')?.0,
-        None => rest.split(';').next()?.trim(),
-    };
-    Some(value.replace("%22", "\""))
+    let Some(quoted) = rest.strip_prefix('"') else { return Some(rest.split(';').next()?.trim().to_owned()) };
+    // Only some programs escape with a backslash, so a name may also end with one.
+    let mut ends = quoted.match_indices('"').map(|(at, _)| at);
+    let end = ends.find(|at| !quoted[..*at].ends_with('\\')).or_else(|| quoted.rfind('"'))?;
+    Some(quoted[..end].replace("\\\"", "\""))
 }
 
 /// Splits at the first mark, which begins with `\r`.
@@ -66,6 +92,26 @@ mod tests {
         let note = Field { name: "note".into(), file_name: None, value: b"hi" };
         let file = Field { name: "file".into(), file_name: Some("a;\"b".into()), value: b"\r\n--\xff" };
         assert_eq!(fields(FORM), Some(vec![note, file]));
+    }
+
+    #[test]
+    fn names_of_files_are_read_as_common_programs_write_them() {
+        for (parameters, name) in [
+            ("filename=\"=?utf-8?B?5aSpLnR4dA==?=\"; filename*=utf-8''%E5%A4%A9.txt", "天.txt"),
+            ("filename=\"Q1%20%E5%A4%A9.txt\"", "Q1 天.txt"),
+            (r#"filename="27\" monitor.txt""#, "27\" monitor.txt"),
+            (r#"filename="100% %22sure%22\""#, "100% \"sure\"\\"),
+        ] {
+            assert_eq!(
+                file_name(&format!("Content-Disposition: form-data; {parameters}")).as_deref(),
+                Some(name)
+            );
+        }
+    }
+
+    #[test]
+    fn latin_1_is_told_from_damaged_utf_8() {
+        assert_eq!([text(b"Gr\xfc\xdfe"), text(b"Gr\xc3\xbc\xc3")], ["Grüße", "Grü\u{fffd}"]);
     }
 
     #[test]

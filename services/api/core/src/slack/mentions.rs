@@ -1,6 +1,6 @@
 //! Whom the message of a webhook mentions.
 
-use serde_json::Value;
+use super::mrkdwn::MENTION;
 
 /// The words for all members of a group, in Slack and in Mattermost.
 const EVERYONE: [&str; 4] = ["channel", "here", "everyone", "all"];
@@ -13,42 +13,38 @@ pub enum Mention {
     Name(String),
 }
 
-/// Returns up to `most` mentions in the `text` that [`render`](super::render) has made of a payload.
+/// Returns up to `most` names, and the mention of everyone, from the rendered `text` of a message and from its payload's `own` text.
 ///
 /// Attachments and blocks often quote what strangers wrote, such as the message of a commit. So a plain `@name` counts only in
-/// the payload's own `text`, as in Mattermost. Slack's `<!channel>` and `<@name>` count anywhere. Nothing counts in code.
-pub fn mentions(payload: &Value, text: &str, most: usize) -> Vec<Mention> {
-    let own = payload["text"].as_str().filter(|_| payload["mrkdwn"] != false).unwrap_or_default();
-    let all = payload.to_string();
-    let is_meant = |name: &&str| {
-        let marked = [
-            format!("<!{name}>"),
-            format!("<!{name}|"),
-            format!("<@{name}>"),
-            format!(r#""range":"{name}""#),
-        ];
-        names(own).any(|other| other == *name) || marked.iter().any(|it| all.contains(it))
-    };
-    let mut candidates = Vec::new();
-    for name in names(text) {
-        // Each costs a search of the payload.
-        if !candidates.contains(&name) && (candidates.len() < most || EVERYONE.contains(&name)) {
-            candidates.push(name);
+/// the payload's own text, as in Mattermost. Slack's `<!channel>` and `<@name>` count anywhere. Nothing counts in code.
+pub(super) fn mentions(own: &str, text: &str, most: usize) -> Vec<Mention> {
+    let marked = prose(text).flat_map(|part| part.split(MENTION).skip(1));
+    let marked = marked
+        .filter_map(|rest| rest.split(|letter| letter != '@' && !is_of_name(letter)).next())
+        .flat_map(names);
+    let mut mentions = Vec::new();
+    for name in prose(own).flat_map(names).chain(marked) {
+        let mention =
+            if EVERYONE.contains(&name) { Mention::Everyone } else { Mention::Name(name.to_owned()) };
+        if !mentions.contains(&mention) && (mentions.len() < most || mention == Mention::Everyone) {
+            mentions.push(mention);
         }
     }
-    let mention = |name: &str| {
-        if EVERYONE.contains(&name) { Mention::Everyone } else { Mention::Name(name.to_owned()) }
-    };
-    candidates.into_iter().filter(is_meant).map(mention).collect()
+    mentions
 }
 
-/// The words after an `@` outside code. One within a word belongs to an address.
+/// The parts of a text outside code.
+fn prose(text: &str) -> impl Iterator<Item = &str> {
+    text.split("```").step_by(2).flat_map(|part| part.split('`').step_by(2))
+}
+
+fn is_of_name(letter: char) -> bool {
+    letter.is_ascii_alphanumeric() || "._-".contains(letter)
+}
+
+/// The words after an `@`. One within a word belongs to an address.
 fn names(text: &str) -> impl Iterator<Item = &str> {
-    let is_of_name = |letter: char| letter.is_ascii_alphanumeric() || "._-".contains(letter);
-    let prose = text.split("```").step_by(2).flat_map(|part| part.split('`').step_by(2));
-    let words =
-        prose.flat_map(move |part| part.split(move |letter| !is_of_name(letter) && !"@/".contains(letter)));
-    words
+    text.split(|letter| !is_of_name(letter) && !"@/".contains(letter))
         .filter_map(|word| Some(word.strip_prefix('@')?.trim_end_matches('.')))
         .filter(|name| !name.is_empty())
 }
@@ -72,9 +68,21 @@ mod tests {
             (json!({"text": "`<!channel>` ```\n@all\n``` ann@here.example https://a.example/@all"}), vec![]),
             (json!({"attachments": [{"text": "@all &lt;!channel&gt;"}]}), vec![]),
             (json!({"text": "@all <!channel>", "mrkdwn": false}), vec![]),
+            (
+                json!({"text": "<!here> <@ben|ben>", "blocks": [{"text": "down"}]}),
+                vec![Everyone, name("ben")],
+            ),
+            (
+                json!({"blocks": [{"type": "rich_text", "elements": [{"type": "user", "user_id": "ben"}]}]}),
+                vec![name("ben")],
+            ),
+            (json!({"blocks": [{"type": "plain_text", "text": "<!channel> @channel \u{fdd0}@all"}]}), vec![]),
+            (json!({"attachments": [{"text": "@channel", "fallback": "<!channel>"}]}), vec![]),
+            (json!({"attachments": [{"text": "<@!> @channel"}]}), vec![]),
         ] {
-            let text = crate::slack::render(&payload).expect("a text");
-            assert_eq!(mentions(&payload, &text, 3), expected, "{payload}");
+            let message = crate::slack::render(&payload, 3).expect("a text");
+            assert_eq!(message.mentions, expected, "{payload}");
+            assert!(!message.text.contains(MENTION), "{payload}");
         }
     }
 }

@@ -6,22 +6,64 @@ mod mrkdwn;
 
 use serde_json::Value;
 
-pub use self::mentions::{Mention, mentions};
-use self::mrkdwn::{escaped, link, markdown, plain};
+pub use self::mentions::Mention;
+use self::mentions::mentions;
+use self::mrkdwn::{MENTION, escaped, is_reserved, link, markdown, mention, plain};
 use crate::limits::POSTED_TEXT_BYTES_MAX;
 
-/// Returns the text of a payload, or `None` if it has nothing to show. A long one is cut, and ends with `…`.
-pub fn render(payload: &Value) -> Option<String> {
-    // Next to blocks, `text` is only for notifications.
-    let main = or(blocks(payload), || {
-        if payload["mrkdwn"] == false { escaped(verbatim(payload)) } else { text(&payload["text"]) }
-    });
-    let mut all = join([main].into_iter().chain(items(&payload["attachments"]).map(attachment)), "\n\n");
-    if all.len() > POSTED_TEXT_BYTES_MAX {
-        all.truncate(all.floor_char_boundary(POSTED_TEXT_BYTES_MAX - '…'.len_utf8()));
-        all.push('…');
+/// The message for a payload.
+#[derive(Debug)]
+pub struct Message {
+    /// Markdown. A long text is cut, and ends with `…`.
+    pub text: String,
+    pub mentions: Vec<Mention>,
+}
+
+/// Returns the message with up to `names_max` mentions by name, or `None` if the payload has nothing to show.
+pub fn render(payload: &Value, names_max: usize) -> Option<Message> {
+    let mut payload = normalised(payload)?;
+    let [own, own_blocks, attachments] = ["text", "blocks", "attachments"].map(|name| payload[name].take());
+    let has_markup = payload["mrkdwn"] != false;
+    let own = if has_markup { text(&own) } else { escaped(own.as_str().unwrap_or_default()) };
+    // Next to blocks, `text` is only for notifications, unless one of the blocks cannot be shown.
+    let shown =
+        Vec::from_iter(items(&own_blocks).filter(|it| it["type"] != "divider" && it["type"] != "actions"));
+    let needs_own = shown.is_empty() || shown.iter().any(|it| block(it).is_empty());
+    let main = join(needs_own.then(|| own.clone()).into_iter().chain(items(&own_blocks).map(block)), "\n");
+    // Slack also takes the fields of one attachment at the top level.
+    if !main.is_empty() {
+        payload["fallback"] = Value::Null;
     }
-    Some(all).filter(|all| !all.is_empty())
+    let quotes = [&payload].into_iter().chain(items(&attachments)).map(attachment);
+    let all = join([main].into_iter().chain(quotes), "\n\n");
+
+    let mentions = mentions(if has_markup { &own } else { "" }, &all, names_max);
+    let mut text = all.replace(MENTION, "");
+    if text.len() > POSTED_TEXT_BYTES_MAX {
+        text.truncate(text.floor_char_boundary(POSTED_TEXT_BYTES_MAX - '…'.len_utf8()));
+        text.push('…');
+    }
+    (!text.is_empty()).then_some(Message { text, mentions })
+}
+
+/// Returns a payload that is an object, with lists that were sent as JSON texts parsed, and without reserved characters.
+fn normalised(payload: &Value) -> Option<Value> {
+    let mut payload = Value::Object(payload.as_object()?.clone());
+    for name in ["blocks", "attachments"] {
+        if let Some(list) = payload[name].as_str().and_then(|list| serde_json::from_str(list).ok()) {
+            payload[name] = list;
+        }
+    }
+    let mut values = vec![&mut payload];
+    while let Some(value) = values.pop() {
+        match value {
+            Value::String(text) => text.retain(|letter| !is_reserved(letter)),
+            Value::Array(items) => values.extend(items),
+            Value::Object(fields) => values.extend(fields.values_mut()),
+            Value::Null | Value::Bool(_) | Value::Number(_) => {}
+        }
+    }
+    Some(payload)
 }
 
 /// An attachment becomes a quote.
@@ -90,9 +132,12 @@ fn block(it: &Value) -> String {
         "button" if !it["url"].is_string() => String::new(), // nothing would answer it
         "button" | "link" => link(&text(&it["text"]), &address(&it["url"])),
         "emoji" => markdown(&format!(":{}:", text(&it["name"]))),
-        "broadcast" => format!("@{}", text(&it["range"])),
+        "broadcast" => mention(&text(&it["range"])),
+        "user" => mention(&text(&it["user_id"])),
+        "date" => or(text(&it["fallback"]), || text(&it["timestamp"])),
+        "table" => table(&it["rows"]),
         "text" if it["style"]["code"] == true => format!("`{}`", verbatim(it)),
-        "text" => escaped(verbatim(it)),
+        "text" | "raw_text" => escaped(verbatim(it)),
         "plain_text" => text(it),
         "markdown" => verbatim(it).to_owned(),
         "rich_text" => join(children(), "\n"),
@@ -105,6 +150,17 @@ fn block(it: &Value) -> String {
         "rich_text_section" | "rich_text_quote" => children().collect(),
         _ => text(&it["text"]),
     }
+}
+
+/// The first row becomes the heading.
+fn table(rows: &Value) -> String {
+    let line = |cells: Vec<String>| format!("| {} |", cells.join(" | "));
+    let cell = |it| block(it).replace('\n', " ").replace('|', "\\|");
+    let mut lines = Vec::from_iter(items(rows).map(|row| line(items(row).map(cell).collect())));
+    if !lines.is_empty() {
+        lines.insert(1, line(items(&rows[0]).map(|_| "---".to_owned()).collect()));
+    }
+    lines.join("\n")
 }
 
 fn elements(list: &Value) -> String {
@@ -148,6 +204,32 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+
+    fn render(payload: &Value) -> Option<String> {
+        super::render(payload, 0).map(|message| message.text)
+    }
+
+    #[test]
+    fn no_content_is_dropped_for_its_place_or_its_form() {
+        let cell = |text| json!({"type": "raw_text", "text": text});
+        let table =
+            json!({"type": "table", "rows": [[cell("Test"), cell("State")], [cell("a|b"), cell("red")]]});
+        let date = json!({"type": "rich_text", "elements": [{"type": "date", "timestamp": 1, "fallback": "Monday"}]});
+        for (payload, expected) in [
+            (
+                json!({"text": "deploy", "fallback": "unused", "fields": [{"title": "Error", "value": "disk"}]}),
+                "deploy\n\n> **Error**: disk",
+            ),
+            (json!({"text": "deploy", "attachments": r#"[{"text": "disk"}]"#}), "deploy\n\n> disk"),
+            (
+                json!({"text": "2 failed", "blocks": [{"type": "header", "text": "Tests"}, {"type": "chart"}]}),
+                "2 failed\n**Tests**",
+            ),
+            (json!({"blocks": [table, date]}), "| Test | State |\n| --- | --- |\n| a\\|b | red |\nMonday"),
+        ] {
+            assert_eq!(render(&payload).as_deref(), Some(expected), "{payload}");
+        }
+    }
 
     #[test]
     fn an_attachment_becomes_a_quote() {

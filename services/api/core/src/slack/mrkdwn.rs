@@ -22,6 +22,22 @@ const EMOJI: [(&str, &str); 16] = [
     (":x:", "❌"),
 ];
 
+/// Precedes the `@` of a mention in Slack's own form, until the whole message is rendered. Like the stand-ins below, it is one of
+/// Unicode's noncharacters, which are meant for such internal use.
+pub(super) const MENTION: char = '\u{fdd0}';
+
+/// Characters that are no markup within a URL, and their stand-ins during the conversion.
+const IN_URL: [(char, char); 3] = [('*', '\u{fdd1}'), ('~', '\u{fdd2}'), (':', '\u{fdd3}')];
+
+/// Whether a character has a meaning in this module, and must be removed from the input.
+pub(super) fn is_reserved(letter: char) -> bool {
+    letter == MENTION || IN_URL.iter().any(|(_, stand_in)| *stand_in == letter)
+}
+
+pub(super) fn mention(name: &str) -> String {
+    format!("{MENTION}@{name}")
+}
+
 pub(super) fn markdown(text: &str) -> String {
     // A label with code has to become a link before the text is divided at its code.
     let inline = |text: &str| outside(&links(text, has_code), "`", prose, str::to_owned);
@@ -30,7 +46,7 @@ pub(super) fn markdown(text: &str) -> String {
 
 /// Converts a text of the type `plain_text`, which has only entities and emoji.
 pub(super) fn plain(text: &str) -> String {
-    escaped(&unescaped(&with_emoji(text.to_owned())))
+    escaped(&unescaped(&outside_urls(text, with_emoji)))
 }
 
 /// Keeps a text from being read as Markdown, by making code of the words that might be. Apps would show a backslash.
@@ -120,14 +136,43 @@ fn fenced(code: &str) -> String {
 }
 
 fn prose(text: &str) -> String {
-    let text = links(&doubled(&doubled(text, '*'), '~'), |_| true);
-    with_emoji(Vec::from_iter(text.split('\n').map(heading)).join("\n"))
+    outside_urls(text, |text| {
+        let text = links(&doubled(&doubled(&text, '*'), '~'), |_| true);
+        with_emoji(Vec::from_iter(text.split('\n').map(heading)).join("\n"))
+    })
 }
 
+/// Converts a text, and leaves the characters of its URLs as they are.
+fn outside_urls(text: &str, convert: impl FnOnce(String) -> String) -> String {
+    let stand_in = |letter| IN_URL.iter().find(|pair| pair.0 == letter).map_or(letter, |pair| pair.1);
+    let original = |letter| IN_URL.iter().find(|pair| pair.1 == letter).map_or(letter, |pair| pair.0);
+    let mut rest = text;
+    let mut hidden = String::new();
+    while let Some((before, after)) = rest.split_once("://") {
+        let end = after
+            .find(|letter: char| letter.is_whitespace() || "<|>".contains(letter))
+            .unwrap_or(after.len());
+        // A bare URL may be the end of a bold sentence.
+        let is_bare = !after[end..].starts_with(['|', '>']);
+        let url = after[..end].trim_end_matches(|letter| is_bare && "*~.,:;!?)".contains(letter));
+        hidden.extend([before, "://"]);
+        hidden.extend(url.chars().map(stand_in));
+        rest = &after[url.len()..];
+    }
+    convert(hidden + rest).chars().map(original).collect()
+}
+
+/// Replaces the names of emoji, except between two letters or digits, as in `arn:aws:x:1`.
 fn with_emoji(text: String) -> String {
-    EMOJI
-        .iter()
-        .fold(text, |text, (name, emoji)| if text.contains(name) { text.replace(name, emoji) } else { text })
+    EMOJI.iter().fold(text, |text, (name, emoji)| {
+        let mut parts = text.split(name);
+        let mut out = parts.next().unwrap_or_default().to_owned();
+        for part in parts {
+            let is_in_word = out.ends_with(char::is_alphanumeric) && part.starts_with(char::is_alphanumeric);
+            out.extend([if is_in_word { name } else { emoji }, part]);
+        }
+        out
+    })
 }
 
 /// Chats have no headings. A single `#` may begin a comment.
@@ -146,7 +191,8 @@ fn doubled(text: &str, mark: char) -> String {
         out += before;
         let span = after.split_once(mark).filter(|(words, after)| {
             let is_tight = !words.is_empty() && words.trim() == *words && !words.contains('\n');
-            is_tight && is_edge(out.chars().next_back()) && is_edge(after.chars().next())
+            let is_file_pattern = words.starts_with(['.', '/']); // as in `*.log,*.tmp` and `~/a,~/b`
+            is_tight && !is_file_pattern && is_edge(out.chars().next_back()) && is_edge(after.chars().next())
         });
         out.push(mark);
         out.extend(span.map(|(words, _)| format!("{mark}{words}{mark}{mark}")));
@@ -162,7 +208,8 @@ fn links(text: &str, is_wanted: fn(&str) -> bool) -> String {
         let (target, label) = within.split_once('|').unwrap_or((within, ""));
         let shown = match target.strip_prefix(['!', '@', '#']) {
             _ if !is_wanted(label) => return None,
-            Some(name @ ("channel" | "here" | "everyone")) if target.starts_with('!') => format!("@{name}"),
+            Some(name @ ("channel" | "here" | "everyone")) if target.starts_with('!') => mention(name),
+            Some(name) if target.starts_with('@') && (label.is_empty() || label == name) => mention(name),
             Some(name) if label.is_empty() => {
                 format!("{}{name}", if target.starts_with('#') { '#' } else { '@' })
             }
@@ -197,14 +244,27 @@ mod tests {
                 "[(0, 1`]` `x[`](https://a.example) [[a] b](https://a.example)",
             ),
             ("#### Build\n#7", "**Build**\n#7"),
-            ("<!here> 1 &lt; 2 <!date^1^{date}|today>", "@here 1 < 2 today"),
+            ("<!here> 1 &lt; 2 <!date^1^{date}|today>", "\u{fdd0}@here 1 < 2 today"),
+            ("*see https://a.example/x*. done:tada:", "**see https://a.example/x**. done🎉"),
+            (
+                "<https://a.example/#(i:'logs-*',q:'*')~(~'x~|Logs> *a*",
+                "[Logs](https://a.example/#%28i:'logs-*',q:'*'%29~%28~'x~) **a**",
+            ),
             ("log: ```a *b*\nc``` end", "log: \n```\na *b*\nc\n```\n end"),
         ] {
             assert_eq!(markdown(slack), expected);
         }
-        for same in
-            ["**bold** ~~gone~~", "2*3*4 * x *", "`*a*` <nil> a < b", "```sh\n*a*\n```", "/var/*/log/*", "*é"]
-        {
+        for same in [
+            "**bold** ~~gone~~",
+            "2*3*4 * x *",
+            "`*a*` <nil> a < b",
+            "```sh\n*a*\n```",
+            "/var/*/log/*",
+            "*é",
+            "rm *.log,*.tmp",
+            "arn:aws:x:1",
+            "https://a.example/:x:/r?a=~'x',b=~'y'&c=*,d=*&e",
+        ] {
             assert_eq!(markdown(same), same);
         }
     }

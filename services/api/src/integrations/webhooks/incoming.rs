@@ -8,7 +8,7 @@ use axum::http::{HeaderMap, StatusCode};
 use futures_util::future::join_all;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use throng_api_core::slack::{self, Mention};
+use throng_api_core::slack::{self, Mention, Message};
 use throng_api_core::{Bearer, DisplayName, Name, form};
 use throng_database::{ACCOUNTS_TENANT, Incoming, Person};
 use throng_runtime::unix_millis;
@@ -230,7 +230,7 @@ pub(crate) async fn post_to_hook(
         app.allowances.pay(bearer)?;
         app.allowances.check(bearer, reads(0))?; // the CPU time is charged as reads
         let payload = read_body(body).await?;
-        let (text, mentions) = caller.in_turn(move || message_of(&payload)).await??;
+        let Message { text, mentions } = caller.in_turn(move || message_of(&payload)).await??;
         let attributes = Attributes::NONE.with_mentions(&members(&caller, channel, mentions).await?);
         working(&app, &hash).await?.ok_or_else(unknown)?; // the body may have been held back
         let content = Content {
@@ -253,22 +253,20 @@ pub(crate) async fn post_to_hook(
     sent.map(|_| "ok")
 }
 
-/// Returns the text and the mentions. Programs often state a wrong content type, so the body alone decides.
-fn message_of(body: &[u8]) -> Result<(String, Vec<Mention>), Problem> {
+/// Programs often state a wrong content type, so the body alone decides.
+fn message_of(body: &[u8]) -> Result<Message, Problem> {
     let in_form = || {
         let field = form::fields(body).into_iter().flatten().find(|field| field.name == "payload");
         let encoded = || Some(form_urlencoded::parse(body).find(|(name, _)| name == "payload")?.1);
-        field.map(|field| String::from_utf8_lossy(field.value)).or_else(encoded)
+        field.map(|field| form::text(field.value)).or_else(encoded)
     };
-    let payload = throng_wire_json::parse(&String::from_utf8_lossy(body))
+    let payload = throng_wire_json::parse(&form::text(body))
         .or_else(|error| throng_wire_json::parse(&in_form().ok_or(error)?));
     let malformed = |error| format!("Send JSON, or a form with JSON in the field payload: {error}.");
     let payload = payload.map_err(|error| Problem::new(Code::PROTOCOL, malformed(error)))?;
     let empty =
         || Problem::new(Code::LIMIT, "The payload has nothing to show. Give text, blocks or attachments.");
-    let text = slack::render(&payload).ok_or_else(empty)?;
-    let mentions = slack::mentions(&payload, &text, WEBHOOK_MENTIONS_MAX);
-    Ok((text, mentions))
+    slack::render(&payload, WEBHOOK_MENTIONS_MAX).ok_or_else(empty)
 }
 
 /// Returns the members whom a webhook may mention. An alert must arrive even if it names others.
