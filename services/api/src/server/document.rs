@@ -180,7 +180,8 @@ fn delivery() -> Value {
         "operationId": "receive_delivery",
         "summary": "Receive the requests of an outgoing webhook",
         "description": "They are signed as in Standard Webhooks, and also have the `headers` of the webhook.",
-        "tags": ["webhooks"],
+        // Generators make one file for each tag, and this operation would replace those of the server in it.
+        "tags": ["receiver"],
         "parameters": [
             header("webhook-id", "Identifies the request. Recognise repeated events by their own `id`.", true),
             header("webhook-timestamp", "When it was signed, in Unix seconds.", true),
