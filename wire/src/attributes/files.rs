@@ -25,6 +25,9 @@ const WAVEFORM: u16 = 8;
 const IS_POSTER: u16 = 9;
 const KEY: u16 = 10;
 
+/// The lengths in bytes to which names are shortened, until the files of a message fit.
+const NAME_STEPS: [usize; 6] = [96, 64, 48, 36, 24, 16];
+
 /// A blob, and what a screen needs before it loads it. The sender writes all of this, so it may be untrue.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct File {
@@ -131,6 +134,27 @@ impl Attributes {
         }
         self.with(FILES, &value)
     }
+
+    /// Like [`Attributes::with_files`], but shortens the longest names as far as necessary. Each keeps its beginning, and its end
+    /// with the extension and any number.
+    ///
+    /// # Errors
+    /// [`AttributesError`] if the files do not fit with short names either.
+    pub fn with_files_fitted(&self, files: &[File]) -> Result<Self, AttributesError> {
+        let shortened = |file: &File, most: usize| {
+            let short = file.name.as_deref().filter(|name| name.len() > most).map(|name| {
+                let half = (most - '…'.len_utf8()) / 2;
+                let (start, end) =
+                    (name.floor_char_boundary(half), name.ceil_char_boundary(name.len() - half));
+                format!("{}…{}", &name[..start], &name[end..])
+            });
+            File { name: short.or_else(|| file.name.clone()), ..file.clone() }
+        };
+        NAME_STEPS.into_iter().fold(self.with_files(files), |result, most| {
+            result
+                .or_else(|_| self.with_files(&Vec::from_iter(files.iter().map(|file| shortened(file, most)))))
+        })
+    }
 }
 
 /// Checks the value of the attribute.
@@ -173,6 +197,25 @@ mod tests {
         let expected = [&[6, 24][..], &[7; 16], &[7, 1, 1, b'a', 3, 2, 0x41, 0x2c]].concat();
         assert_eq!(attributes.as_ref().as_bytes(), expected);
         assert_eq!(attributes.as_ref().files(), [file]);
+    }
+
+    #[test]
+    fn ten_photos_with_long_names_fit_and_stay_distinct() {
+        let photo = |number: u8| File {
+            id: BlobId([number; 16]),
+            name: Some(format!("Screenshot_20270104_Überweisung im Browser_{number}.png")),
+            media_type: Some("image/png".into()),
+            size: Some(3_000_000),
+            width: Some(1_080),
+            height: Some(2_400),
+            placeholder: Some(vec![0; 25]),
+            ..File::default()
+        };
+        let photos = Vec::from_iter((0..10).map(photo));
+        let fitted = |files| Attributes::NONE.with_files_fitted(files).expect("they fit").as_ref().files();
+        assert!(Attributes::NONE.with_files(&photos).is_err());
+        assert_eq!(fitted(&photos)[7].name.as_deref(), Some("Screenshot…wser_7.png"));
+        assert_eq!(fitted(&photos[..3]), photos[..3]);
     }
 
     #[test]

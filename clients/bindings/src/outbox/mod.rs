@@ -178,7 +178,7 @@ impl Entry {
         if let Some(seq) = self.thread {
             all = all.with_thread(Seq(seq))?;
         }
-        if files.is_empty() { Ok(all) } else { all.with_files(files) }
+        if files.is_empty() { Ok(all) } else { all.with_files_fitted(files) }
     }
 }
 

@@ -100,7 +100,8 @@ impl Client {
     ) -> Result<Ack, Error> {
         let mut content: Content = content.into();
         if !files.is_empty() {
-            content.attributes = content.attributes.with_files(files).map_err(|_| Cause::Attributes)?;
+            content.attributes =
+                content.attributes.with_files_fitted(files).map_err(|_| Cause::Attributes)?;
         }
         self.publish(channel, content).await
     }

@@ -63,7 +63,7 @@ impl Conversation {
             }
             uploaded.push(file);
         }
-        let attributes = content.attributes.with_files(&uploaded);
+        let attributes = content.attributes.with_files_fitted(&uploaded);
         let attributes =
             attributes.map_err(|e| failed("the files do not fit into one message; send fewer", &e))?;
         self.store(Content { attributes, ..content }).await

@@ -83,7 +83,7 @@ impl NewMessage {
         let mut attributes = self.attributes_with(&own).map_err(too_long)?;
         let files = self.files.into_iter().map(File::try_into).collect::<Result<Vec<_>, Problem>>()?;
         if !files.is_empty() {
-            attributes = attributes.with_files(&files).map_err(too_long)?;
+            attributes = attributes.with_files_fitted(&files).map_err(too_long)?;
         }
         let has_only_files = !files.is_empty() && self.text.is_none() && self.data.is_none();
         let body = if has_only_files { Vec::new() } else { body(self.text, self.data)? };
