@@ -21,7 +21,7 @@ Statuses.__aiter__ = ChatList.__aiter__ = Timeline.__aiter__ = _states
 _connect = connect
 
 
-async def connect(options: Options, tokens: TokenSource) -> Client:
+async def connect(options: Options, subject: str, tokens: TokenSource) -> Client:
     """Starts a client for a user of your own product. The token source runs in the caller's event loop."""
     uniffi_set_default_event_loop(asyncio.get_running_loop())
-    return await _connect(options, tokens)
+    return await _connect(options, subject, tokens)

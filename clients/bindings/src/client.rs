@@ -105,24 +105,25 @@ pub async fn resume(options: Options) -> Result<Option<Arc<Client>>> {
     .await
 }
 
-/// Starts a client for a user of your own product. Only the first start with a folder needs a network.
+/// Starts a client for a user of your own product. `subject` is your own id of that user. Only the first start with a folder needs a
+/// network; later ones rely on `subject` to refuse the folder of another user.
 #[uniffi::export]
-pub async fn connect(options: Options, tokens: Arc<dyn TokenSource>) -> Result<Arc<Client>> {
+pub async fn connect(options: Options, subject: String, tokens: Arc<dyn TokenSource>) -> Result<Arc<Client>> {
     runtime::run(async move {
         let folder = Folder::open(&options.folder)?;
         let stored = folder.get::<Login>(LOGIN)?;
+        if stored.as_ref().is_some_and(|login| login.refresh_token.is_some()) {
+            return Err(ThrongError::invalid("The folder belongs to an account. Call resume."));
+        }
+        if stored.as_ref().is_some_and(|login| login.subject != subject) {
+            return Err(ThrongError::of_another_user());
+        }
         let patience = if stored.is_some() { TOKEN_WAIT } else { SESSION_WAIT };
         let token = tokio::time::timeout(patience, tokens.token()).await;
-        let login = match (
-            stored,
-            token.map_err(|_| ThrongError::unavailable("The token source does not answer.")).flatten(),
-        ) {
-            (Some(Login { refresh_token: Some(_), .. }), _) => {
-                return Err(ThrongError::invalid("The folder belongs to an account. Call resume."));
-            }
-            (stored, Ok(access_token)) => Login { access_token, ..stored.unwrap_or_default() },
-            (_, Err(ThrongError::LoggedOut)) => return folder.erase().and(Err(ThrongError::LoggedOut)),
-            (stored, Err(error)) => stored.ok_or(error)?,
+        let login = match token.map_err(|_| ThrongError::unavailable("The token source does not answer.")).flatten() {
+            Ok(access_token) => Login { access_token, subject, ..stored.unwrap_or_default() },
+            Err(ThrongError::LoggedOut) => return folder.erase().and(Err(ThrongError::LoggedOut)),
+            Err(error) => stored.ok_or(error)?,
         };
         Ok(Arc::new(Client(Handle::open(options, folder, login, Some(tokens)).await?)))
     })

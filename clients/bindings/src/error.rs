@@ -57,6 +57,10 @@ impl ThrongError {
         Self::Unavailable { detail: detail.to_string() }
     }
 
+    pub(crate) fn of_another_user() -> Self {
+        Self::invalid("The folder has the data of another user. Use one folder for each.")
+    }
+
     pub(crate) fn is_temporary(&self) -> bool {
         matches!(self, Self::Unavailable { .. })
     }
@@ -71,6 +75,7 @@ impl ThrongError {
 
     fn of_http(status: u16, code: Option<Code>, detail: String) -> Self {
         match (status, code) {
+            (507, Some(code)) => Self::refused(code, detail), // waiting does not free a quota
             (408 | 429 | 500.., _) => {
                 Self::unavailable(format!("The server has answered {status}. {detail}"))
             }

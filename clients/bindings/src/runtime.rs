@@ -14,6 +14,18 @@ static RUNTIME: LazyLock<std::io::Result<Runtime>> = LazyLock::new(|| {
     Builder::new_multi_thread().worker_threads(1).thread_name("throng").enable_all().build()
 });
 
+/// The process that has the thread. A child of `fork` inherits the runtime without it.
+static PROCESS: LazyLock<u32> = LazyLock::new(std::process::id);
+
+fn runtime() -> Result<&'static Runtime> {
+    if *PROCESS != std::process::id() {
+        return Err(ThrongError::invalid(
+            "The SDK was used before this process was forked. Start the process with the method spawn.",
+        ));
+    }
+    RUNTIME.as_ref().map_err(|error| ThrongError::Internal { detail: format!("no thread: {error}") })
+}
+
 /// Ends a task when it is dropped.
 pub(crate) struct Task(pub(crate) AbortHandle);
 
@@ -27,9 +39,7 @@ impl Drop for Task {
 pub(crate) async fn run<T: Send + 'static>(
     work: impl Future<Output = Result<T>> + Send + 'static,
 ) -> Result<T> {
-    let runtime =
-        RUNTIME.as_ref().map_err(|error| ThrongError::Internal { detail: format!("no thread: {error}") })?;
-    let task = runtime.spawn(without_panic(work));
+    let task = runtime()?.spawn(without_panic(work));
     let _task = Task(task.abort_handle());
     task.await.map_err(|_| ThrongError::Closed)??
 }
@@ -39,7 +49,7 @@ pub(crate) async fn run<T: Send + 'static>(
 #[uniffi::export]
 pub fn prepare_exit() {
     let (stopped, wait) = std::sync::mpsc::channel();
-    if let Ok(runtime) = &*RUNTIME {
+    if let Ok(runtime) = runtime() {
         runtime.spawn(async move {
             let _ = stopped.send(());
             loop {

@@ -28,6 +28,8 @@ pub trait TokenSource: Send + Sync {
 pub(crate) struct Login {
     /// Empty until the first session of a backend's user.
     pub(crate) user: String,
+    /// The app's own id of a backend's user. It is empty for an account.
+    pub(crate) subject: String,
     pub(crate) access_token: String,
     /// Only accounts have one.
     pub(crate) refresh_token: Option<String>,
@@ -41,6 +43,7 @@ impl Login {
         let text = |value: &Value| value.as_str().map(String::from);
         Some(Self {
             user: text(&answer["profile"]["id"])?,
+            subject: String::new(),
             access_token: text(&answer["access_token"])?,
             refresh_token: Some(text(&answer["refresh_token"])?),
             request_id: None,

@@ -184,9 +184,7 @@ impl Session {
         let endpoint = self.client.route().borrow().endpoint.clone();
         let Some((endpoint, first)) = endpoint.zip(self.client.session()) else { return Ok(()) };
         if first.user != self.user {
-            return Err(ThrongError::invalid(
-                "The folder has the data of another user. Use one folder for each.",
-            ));
+            return Err(ThrongError::of_another_user());
         }
         let mut encryption = lock(&self.encryption);
         if encryption.is_none() {
