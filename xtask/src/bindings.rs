@@ -12,11 +12,14 @@ use throng_rig::programs::is_release;
 use throng_rig::tally::Tally;
 use throng_rig::{conda, file};
 
-use crate::web;
+use crate::{tidy, web};
 
 const SOURCES: &str = "clients/bindings";
 const OUTPUT: &str = "target/bindings";
 const GUIDE: &str = "docs/use/phones.md";
+
+/// The licences of UniFFI and of Mozilla's list of authorities. The guide names both, because `deny.toml` does not allow them.
+const FURTHER_LICENCES: [&str; 2] = ["MPL-2.0", "CDLA-Permissive-2.0"];
 
 const KOTLIN: [&str; 2] = ["kotlin=2.3.20", "openjdk=21"];
 /// From Debian's `libjna-java`.
@@ -69,6 +72,9 @@ pub(crate) fn workspace(command: &str) -> Command {
 /// Checks the crate, and runs the programs of all languages whose compiler is there.
 pub(crate) fn check() -> Result<Tally> {
     let mut sum = Tally::one(succeeds(cargo().current_dir(SOURCES).args(["fmt", "--check"]))?);
+    let breaches = tidy::check_licences(Path::new(SOURCES), &FURTHER_LICENCES)?;
+    breaches.iter().for_each(|breach| println!("{breach}"));
+    sum += Tally::one(breaches.is_empty());
     sum += Tally::one(succeeds(workspace("clippy").args(["--all-targets", "--", "-Dwarnings"]))?);
     sum += counted(&mut workspace("test"), read_cargo_line)?;
     sum += run()?;

@@ -1,6 +1,7 @@
 //! Cargo's metadata about the workspace and all of its dependencies.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 
 use anyhow::{Context, Result};
 use serde_json::Value;
@@ -35,11 +36,12 @@ pub(crate) struct Dependency {
 }
 
 impl Metadata {
-    /// Reads the metadata from cargo.
-    pub(crate) fn read() -> Result<Metadata> {
+    /// Reads the metadata of the workspace in a folder from cargo.
+    pub(crate) fn read(workspace: &Path) -> Result<Metadata> {
         // Only include what this machine would build. Packages for other platforms would have to be downloaded.
         let platform = format!("{}-unknown-linux-gnu", std::env::consts::ARCH);
         let mut command = cargo();
+        command.current_dir(workspace);
         command.args(["metadata", "--locked", "--format-version", "1", "--filter-platform", &platform]);
         let text = output_of(&mut command)?;
         let json = serde_json::from_str(&text).context("the output of cargo metadata is not JSON")?;

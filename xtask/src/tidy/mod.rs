@@ -19,6 +19,7 @@ use throng_rig::tally::Tally;
 
 pub(crate) use self::rules::{link_targets, normalise};
 pub(crate) use self::sizes::functions;
+pub(crate) use self::supply::check_licences;
 
 /// A sentence for each violation: `path:line: problem, and what to do instead`.
 type Breaches = Vec<String>;
@@ -27,7 +28,7 @@ type Breaches = Vec<String>;
 pub(crate) fn run() -> Result<Tally> {
     let root = Path::new(".");
     let sources = sources::read(root)?;
-    let metadata = metadata::Metadata::read()?;
+    let metadata = metadata::Metadata::read(root)?;
     let results = [
         ("layers", layers::check(&metadata)),
         ("planted", planted::check(&metadata)),

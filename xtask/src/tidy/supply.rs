@@ -17,6 +17,14 @@ pub(crate) fn check(root: &Path, metadata: &Metadata) -> Result<Breaches> {
     Ok(breaches)
 }
 
+/// Checks only the licences of a separate workspace, which may use further ones.
+pub(crate) fn check_licences(workspace: &Path, further: &[&str]) -> Result<Breaches> {
+    let text = file::read("deny.toml")?;
+    let mut allowed = allowed_licences(&text);
+    allowed.extend(further);
+    Ok(licence_breaches(&allowed, &Metadata::read(workspace)?.packages))
+}
+
 /// The strings of the array `allow = [ … ]`.
 fn allowed_licences(deny: &str) -> BTreeSet<&str> {
     let array = deny
