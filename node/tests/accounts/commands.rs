@@ -70,6 +70,10 @@ fn a_closed_server_says_how_to_create_the_first_account_and_logs_no_password() {
 fn a_disabled_account_and_an_old_password_lose_their_sessions_and_logins() {
     let dir = tempfile::tempdir().expect("a directory");
     manage(&start(dir.path(), ""));
+    let audit = audit_log(&dir.path().join("data"));
+    for command in ["disable", "list", "enable", "password", "logout"] {
+        assert!(audit.contains(&format!(r#""command":"{command}""#)), "{command} is not in {audit}");
+    }
 }
 
 /// Runs each command that changes or lists accounts.

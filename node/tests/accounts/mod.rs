@@ -51,7 +51,7 @@ fn token(login: &Value) -> &str {
     login["access_token"].as_str().expect("a token")
 }
 
-fn open_session(node: &Node, token: &str) -> Probe {
+pub(crate) fn open_session(node: &Node, token: &str) -> Probe {
     let mut session = Probe::greet(&node.websocket(), token);
     assert_eq!(session.receive(PATIENCE), Some(Heard::Welcome));
     session

@@ -141,3 +141,11 @@ fn the_limit_on_descriptors_decides_how_many_connections_stay_open() {
     assert_eq!(status(&mut held[1], REQUEST), "401");
     node.send("alice", "bob", "sessions still have room");
 }
+
+#[test]
+fn one_connection_carries_a_thousand_requests() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &["--shards=1"]);
+    let mut stream = connect(&node);
+    (0..1_000).for_each(|_| assert_eq!(status(&mut stream, "HEAD / HTTP/1.1\r\nHost: x\r\n\r\n"), "200"));
+}

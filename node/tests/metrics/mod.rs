@@ -99,3 +99,15 @@ fn requests_are_timed_by_route_and_those_that_the_client_prolongs_are_not() {
         assert!(node.metrics().contains(&format!("\nthrong_{name}_seconds_count")), "{name}");
     }
 }
+
+#[test]
+fn a_session_shows_in_the_memory_of_connections_and_its_end_is_counted_by_code() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &["--shards=1"]);
+    let mut ann = crate::channels::Person::log_in(&node, "ann");
+    let _session = crate::accounts::open_session(&node, &ann.token);
+    let is_positive = |series: &str| node.metric(series).ok().filter(|value| *value > 0);
+    rig::wait("it has memory", || is_positive(r#"throng_conn_memory_bytes{component="kernel"}"#));
+    ann.must("POST", "/v1/logout", serde_json::Value::Null);
+    rig::wait("its end is counted", || is_positive(r#"throng_closes_total{code="token_invalid"}"#));
+}
