@@ -30,6 +30,7 @@ pub mod push;
 mod revocation;
 mod role;
 pub mod settings;
+mod time;
 mod timing;
 pub mod varint;
 
@@ -46,4 +47,5 @@ pub use peer::PeerFrame;
 pub use revocation::Revocation;
 pub use role::Reach;
 pub use settings::{ChannelSettings, Rules, Setting};
+pub use time::WrongTime;
 pub use timing::Timing;

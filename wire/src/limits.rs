@@ -10,6 +10,15 @@ pub const BODY_MAX_CAP: usize = 1024 * 1024;
 /// frame limit, the connection is closed (SPEC W-FRAME-4).
 pub const FRAME_OVERHEAD_MAX: usize = 4 * 1024;
 
+/// Earliest time that a request may name, in Unix milliseconds: March 1973. As seconds, it is the year 5138.
+pub const TIME_MS_MIN: u64 = 100_000_000_000;
+
+/// The end of the times that a request may name. As microseconds, it is September 2001.
+pub const TIME_MS_MAX: u64 = 1_000_000_000_000_000;
+
+/// The time that stands for "never": the largest integer that is exact in JavaScript.
+pub const NEVER_MS: u64 = (1 << 53) - 1;
+
 /// Encoded attributes of one event, bytes.
 pub const ATTRIBUTES_MAX: usize = 1024;
 

@@ -13,15 +13,6 @@ pub const BODY_BYTES_MAX: usize = 16 * 1024;
 /// Longest body of a request that sends a message, in bytes: a text of 64 KiB, which JSON may escape.
 pub const MESSAGE_BYTES_MAX: usize = 256 * 1024;
 
-/// Earliest time that a request may name, in Unix milliseconds: March 1973. As seconds, it is the year 5138.
-pub const TIME_MS_MIN: u64 = 100_000_000_000;
-
-/// The end of the times that a request may name. As microseconds, it is September 2001.
-pub const TIME_MS_MAX: u64 = 1_000_000_000_000_000;
-
-/// The time that stands for "never": the largest integer that is exact in JavaScript.
-pub const NEVER_MS: u64 = (1 << 53) - 1;
-
 /// Bytes of forms, and of bodies without a length, that all uploads together hold in memory. A blob needs its size first.
 pub const BUFFERED_UPLOAD_BYTES_MAX: usize = 256 << 20;
 

@@ -5,6 +5,7 @@ use throng_wire::*;
 
 use crate::Error;
 use crate::content::{read_content, write_content};
+use crate::field::GivenTime;
 use crate::field::object::{Fields, Reader, Writer};
 
 /// Derives [`Fields`] from how to write a value and how to read one.
@@ -42,7 +43,7 @@ by_hand! {
     }, |from| match from.get("selection")? {
         "pinned" => Self::Pinned { before: from.or("before", Seq(0))? },
         "thread" => Self::Thread { first: from.get("first")?, before: from.or("before", Seq(0))? },
-        "since" => Self::Since(from.get("since")?),
+        "since" => Self::Since(from.get::<GivenTime>("since")?.0),
         _ => return Err(Error::must_be("selection", "one of: pinned, thread, since")),
     };
 
@@ -52,8 +53,8 @@ by_hand! {
         Self::Ban(until) => out.put("measure", &"ban").put("until", until),
     }, |from| match from.get("measure")? {
         "role" => Self::Role(from.get("role")?),
-        "mute" => Self::Mute(from.get("until")?),
-        "ban" => Self::Ban(from.get("until")?),
+        "mute" => Self::Mute(from.get::<GivenTime>("until")?.0),
+        "ban" => Self::Ban(from.get::<GivenTime>("until")?.0),
         _ => return Err(Error::must_be("measure", "one of: role, mute, ban")),
     };
 
@@ -66,7 +67,7 @@ by_hand! {
     }, |from| {
         let changes = [
             from.get::<Option<_>>("notify")?.map(Self::Notify),
-            from.get::<Option<_>>("muted_until")?.map(Self::MutedUntil),
+            from.get::<Option<_>>("muted_until")?.map(|GivenTime(until)| Self::MutedUntil(until)),
             from.get::<Option<_>>("archived")?.map(Self::Archived),
             from.get::<Option<_>>("marked_unread")?.map(Self::MarkedUnread),
             from.get::<Option<_>>("accepted")?.map(Self::Accepted),

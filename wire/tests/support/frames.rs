@@ -93,6 +93,11 @@ pub(crate) fn ts() -> impl Strategy<Value = ServerTs> {
     (0u64..1 << 48).prop_map(ServerTs)
 }
 
+/// A time that a request may name in both forms (SPEC W-JSON-9).
+fn given_ts() -> impl Strategy<Value = ServerTs> {
+    prop_oneof![Just(0), TIME_MS_MIN..1 << 48].prop_map(ServerTs)
+}
+
 pub(crate) fn kind() -> impl Strategy<Value = EventKind> {
     prop_oneof![Just(0u8), 0u8..20, any::<u8>()].prop_map(EventKind)
 }
@@ -137,7 +142,7 @@ pub(crate) fn mark() -> impl Strategy<Value = Mark> {
 fn flag_change() -> impl Strategy<Value = FlagChange> {
     prop_oneof![
         (0..3u64).prop_map(|level| (1, level)),
-        (0..1u64 << 48).prop_map(|until| (2, until)),
+        given_ts().prop_map(|until| (2, until.0)),
         (3..5u8, 0..2u64),
     ]
     .prop_map(|(flag, value)| FlagChange::from_numbers(flag, value).expect("a valid flag"))
@@ -490,7 +495,7 @@ fn selection() -> impl Strategy<Value = Selection> {
     prop_oneof![
         seq().prop_map(|before| Selection::Pinned { before }),
         (seq(), seq()).prop_map(|(first, before)| Selection::Thread { first, before }),
-        ts().prop_map(Selection::Since),
+        given_ts().prop_map(Selection::Since),
     ]
 }
 
@@ -510,7 +515,11 @@ fn role() -> impl Strategy<Value = Role> {
 
 /// A change of a member.
 fn measure() -> impl Strategy<Value = Measure> {
-    prop_oneof![role().prop_map(Measure::Role), ts().prop_map(Measure::Mute), ts().prop_map(Measure::Ban)]
+    prop_oneof![
+        role().prop_map(Measure::Role),
+        given_ts().prop_map(Measure::Mute),
+        given_ts().prop_map(Measure::Ban)
+    ]
 }
 
 /// The presence of a user.

@@ -143,6 +143,11 @@ def rows(m, valid):
     short("PING", {}, wants_answer=False, nonce=0)
     short("CLOSE", {}, code=0, rule="give up", retry_after_ms=0, reason="")
 
+    for name, given, meant in [("earliest", 10**11, 10**11), ("never", 2**53 - 1, 2**48 - 1)]:
+        raw = m.frame("FLAG", **at, request=0, flag=2, value=meant)
+        written = {"type": "FLAG", **at, "muted_until": given}
+        result.append({"name": f"short-{name}", "spec": "W-JSON-9", "hex": m.spaced(raw), "json": written})
+
     sent = {"type": "PUBLISH", **at, "client_msg_id": 1}
 
     def words(name, kind, values, raw, **written):
@@ -174,7 +179,12 @@ def rows(m, valid):
     bad("rounded", "W-JSON-3", "PROTOCOL", "client_msg_id", {**sent, "client_msg_id": float(2**53)})
     bad("beyond-varints", "W-JSON-3", "PROTOCOL", "client_msg_id", {**sent, "client_msg_id": 2**62})
     bad("negative", "W-JSON-3", "PROTOCOL", "after", {"type": "SYNC", "after": -1})
-    bad("time", "W-JSON-3", "PROTOCOL", "since", {"type": "LIST", **at, "selection": "since", "since": 2**48})
+    since = {"type": "LIST", **at, "selection": "since"}
+    bad("seconds", "W-JSON-9", "LIMIT", "since", {**since, "since": 1_700_000_000})
+    bad("microseconds", "W-JSON-9", "LIMIT", "since", {**since, "since": 10**15})
+    bad("ban-in-seconds", "W-JSON-9", "LIMIT", "until", {"type": "MODERATE", **at, "measure": "ban", "until": 10**11 - 1})
+    bad("mute-for-a-minute", "W-JSON-9", "LIMIT", "until", {"type": "MODERATE", **at, "measure": "mute", "until": 60_000})
+    bad("flag-in-seconds", "W-JSON-9", "LIMIT", "muted_until", {"type": "FLAG", **at, "muted_until": 1})
     bad("limit", "W-JSON-7", "LIMIT", "limit", {"type": "SYNC", "limit": 201})
     bad("deep", "W-JSON-6", "LIMIT", "levels", {"type": [[[[[[[[0]]]]]]]]})
     return result

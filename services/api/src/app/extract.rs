@@ -22,7 +22,7 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::app::connections::Slot;
-use crate::limits::{KEY_BYTES_MAX, MESSAGE_BYTES_MAX, NEVER_MS, TIME_MS_MAX, TIME_MS_MIN};
+use crate::limits::{KEY_BYTES_MAX, MESSAGE_BYTES_MAX};
 use crate::problem::Problem;
 
 /// How the key of a bot begins.
@@ -105,19 +105,12 @@ pub(crate) fn id<T: FromStr<Err = ParseIdError>>(text: &str) -> Result<T, Proble
     text.parse().map_err(|error: ParseIdError| Problem::new(Code::PROTOCOL, format!("{text:?}: {error}.")))
 }
 
-/// Checks a point in time that a client has given in the field `name`. 0 means none, and times from 2^48 - 1 on mean never.
+/// Checks a point in time that a client has given in the field `name`.
 ///
 /// # Errors
-/// LIMIT if it is in January 1970 or so, as seconds and durations are, or if it can only be in a finer unit.
+/// LIMIT if [`ServerTs::checked`] finds it to be in another unit.
 pub(crate) fn time(name: &str, unix_ms: u64) -> Result<ServerTs, Problem> {
-    let mistake = match unix_ms {
-        1..TIME_MS_MIN => "seconds, or a duration",
-        TIME_MS_MAX.. if unix_ms != NEVER_MS => "microseconds or nanoseconds",
-        _ => return Ok(ServerTs(unix_ms).min(ServerTs::MAX)),
-    };
-    let sentence =
-        format!("`{name}` is {unix_ms}, which looks like {mistake}. Give a time in Unix milliseconds.");
-    Err(Problem::new(Code::LIMIT, sentence))
+    ServerTs::checked(name, unix_ms).map_err(|wrong| Problem::new(Code::LIMIT, wrong.to_string()))
 }
 
 /// Bytes of any kind.

@@ -83,6 +83,16 @@ simple! {
     Segment: |segment, out| Field::write(&segment.data, out), |value, name| Field::read(value, name).map(|data| Self { data });
 }
 
+/// A time in a request, which a client may have given in the wrong unit (SPEC W-JSON-9).
+pub(crate) struct GivenTime(pub(crate) ServerTs);
+
+simple! {
+    GivenTime: |time, out| Field::write(&time.0, out), |value, name| {
+        let time = ServerTs::checked(name, Field::read(value, name)?);
+        time.map(Self).map_err(|wrong| Error::new(Code::LIMIT, wrong.to_string()))
+    };
+}
+
 macro_rules! numbers {
     ($($type:ident)*) => {
         simple! { $($type: |number, out| Field::write(&number.0, out), |value, name| Field::read(value, name).map($type);)* }
