@@ -210,6 +210,8 @@ causes! {
         "Only the backend creates chats and adds people. Let it do that, or have it issue tokens with may_add: true.";
     System UNSUPPORTED
         "Only a backend sends system messages. Send it over HTTP with a service token, or as an ordinary message.";
+    Target UNSUPPORTED
+        "An edit, delete, reaction or pin needs the field target, and a message has none. Set kind, and give the seq as target.";
 }
 
 impl Cause {

@@ -2,11 +2,12 @@
 
 use bytes::{BufMut, Bytes, BytesMut};
 
-use crate::attributes::AttributesRef;
+use crate::attributes::{AttributesRef, TARGET};
 use crate::cause::Cause;
 use crate::emoji::is_emoji;
 use crate::event::{Content, EventKind, target_alone};
 use crate::ids::{ChannelId, Seq};
+use crate::kinds::Carries;
 use crate::limits::EMOJI_MAX;
 use crate::mls;
 
@@ -78,7 +79,11 @@ impl<'a> Action<'a> {
         if kind == EventKind::MESSAGE && attributes.is_empty() {
             return Ok(Self::Message); // almost every send
         }
-        if !kind.rules().is_some_and(|rules| rules.accepts(attributes)) {
+        let rules = kind.rules().filter(|rules| rules.carries != Carries::Nothing).ok_or(Cause::Kind)?;
+        if attributes.get(TARGET).is_some() == (kind == EventKind::MESSAGE) {
+            return Err(Cause::Target);
+        }
+        if !rules.accepts(attributes) {
             return Err(Cause::Kind);
         }
         attributes.check_values()?;
@@ -223,7 +228,7 @@ pub struct ReactionCount {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::attributes::{Attributes, MENTIONS, REPLY_TO, TARGET, THREAD};
+    use crate::attributes::{Attributes, MENTIONS, REPLY_TO, THREAD};
 
     fn read(kind: EventKind, ids: &[u16], body: &[u8]) -> Result<Seq, Cause> {
         let attributes = Attributes::new(ids.iter().map(|&id| (id, &[7][..]))).expect("short");
@@ -244,23 +249,29 @@ mod tests {
         assert_eq!(read(EventKind::REACTION, &[TARGET], &like), Ok(Seq(7)));
         assert_eq!(read(EventKind::MESSAGE, &[THREAD, REPLY_TO], b"x"), Ok(Seq(0)));
         assert_eq!(read(EventKind::PIN, &[TARGET], &[1]), Ok(Seq(7)));
-        let refused: [(_, &[u16], &[u8]); 13] = [
-            (EventKind::MESSAGE, &[TARGET], b"x"),
+        let refused: [(_, &[u16], &[u8]); 8] = [
             (EventKind::PIN, &[TARGET], &[]),
             (EventKind::PIN, &[TARGET], &[2]),
-            (EventKind::PIN, &[], &[1]),
             (EventKind::EDIT, &[TARGET, THREAD], b"x"),
-            (EventKind::EDIT, &[], b"x"),
             (EventKind::EDIT, &[TARGET, REPLY_TO], b"x"),
-            (EventKind::DELETE, &[], b""),
             (EventKind::DELETE, &[TARGET], b"x"),
-            (EventKind::REACTION, &[], &like),
             (EventKind::REACTION, &[TARGET], b"\x02x"),
             (EventKind::JOINED, &[TARGET], b""),
             (EventKind(6), &[TARGET], b""),
         ];
         for (kind, ids, body) in refused {
             assert_eq!(read(kind, ids, body), Err(Cause::Kind), "{kind:?} {ids:?}");
+        }
+        let wrong_targets: [(_, &[u16], &[u8]); 6] = [
+            (EventKind::MESSAGE, &[TARGET], b"x"),
+            (EventKind::EDIT, &[], b"x"),
+            (EventKind::EDIT, &[REPLY_TO], b"x"),
+            (EventKind::DELETE, &[], b""),
+            (EventKind::REACTION, &[], &like),
+            (EventKind::PIN, &[], &[1]),
+        ];
+        for (kind, ids, body) in wrong_targets {
+            assert_eq!(read(kind, ids, body), Err(Cause::Target), "{kind:?} {ids:?}");
         }
     }
 

@@ -176,6 +176,10 @@ fn a_developer_chats_in_json_with_a_binary_client() {
 
     let error = console.ask(json!({"type": "PUBLISH", "channel": channel, "text": "no id"}), "ERROR");
     assert_eq!(error["detail"], "field client_msg_id is missing");
+    let edit =
+        json!({"type": "PUBLISH", "channel": channel, "client_msg_id": 1, "kind": "edit", "text": "which?"});
+    let error = console.ask(edit, "ERROR");
+    assert!(error["detail"].as_str().is_some_and(|text| text.contains("needs the field target")), "{error}");
     let id = "4611686018427387903";
     let publish =
         json!({"type": "PUBLISH", "channel": channel, "client_msg_id": id, "text": "hello in JSON"});
