@@ -29,9 +29,9 @@ pub enum DecodeError {
     /// The value of a field is out of range; the name is the one in SPEC.md (SPEC W-FIELD-2).
     #[error("field {0} is out of range")]
     BadValue(&'static str),
-    /// A list, text or count exceeds its limit; the name is the one in SPEC.md (SPEC W-FIELD-4).
-    #[error("field {0} is above its limit")]
-    OverLimit(&'static str),
+    /// A list, text or count exceeds this limit; the name is the one in SPEC.md (SPEC W-FIELD-4).
+    #[error("field {0} is outside its limit of {1}; stay within it, or use several requests")]
+    OverLimit(&'static str, usize),
     /// A text field is not UTF-8 (SPEC W-FIELD-3).
     #[error("a text field is not UTF-8")]
     BadUtf8,
@@ -57,7 +57,7 @@ impl DecodeError {
             | Self::Protobuf => Code::PROTOCOL,
             Self::Unknown(_) => Code::UNSUPPORTED,
             Self::FrameTooLarge { .. } => Code::FRAME_TOO_LARGE,
-            Self::OverLimit(_) => Code::LIMIT,
+            Self::OverLimit(..) => Code::LIMIT,
             Self::BadUtf8 => Code::BAD_UTF8,
         }
     }

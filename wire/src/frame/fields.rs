@@ -145,7 +145,7 @@ impl<'a> Reader<'a> {
     /// `bytes` with a separate limit.
     pub(crate) fn bytes_max(&mut self, max: usize, name: &'static str) -> Result<&'a [u8], DecodeError> {
         let bytes = self.bytes()?;
-        if bytes.len() > max { Err(DecodeError::OverLimit(name)) } else { Ok(bytes) }
+        if bytes.len() > max { Err(DecodeError::OverLimit(name, max)) } else { Ok(bytes) }
     }
 
     /// UTF-8 text with a limit.
@@ -163,7 +163,7 @@ impl<'a> Reader<'a> {
     ) -> Result<usize, DecodeError> {
         let count = self.varint()?;
         if count > max as u64 {
-            return Err(DecodeError::OverLimit(name));
+            return Err(DecodeError::OverLimit(name, max));
         }
         let count = count as usize;
         if count * item_min > self.rest.len() { Err(DecodeError::Truncated) } else { Ok(count) }

@@ -144,7 +144,7 @@ impl<const MAX: usize> Form<u16> for Limit<MAX> {
 
     fn read(_flags: u8, fields: &mut Reader<'_>, name: &'static str) -> Result<u16, DecodeError> {
         match fields.u16(name)? {
-            limit if limit == 0 || usize::from(limit) > MAX => Err(DecodeError::OverLimit(name)),
+            limit if limit == 0 || usize::from(limit) > MAX => Err(DecodeError::OverLimit(name, MAX)),
             limit => Ok(limit),
         }
     }

@@ -87,7 +87,7 @@ fn text(text: &str) -> String {
 }
 
 fn checked(text: String, name: &'static str) -> Result<String, DecodeError> {
-    if text.len() > TEXT_MAX { Err(DecodeError::OverLimit(name)) } else { Ok(text) }
+    if text.len() > TEXT_MAX { Err(DecodeError::OverLimit(name, TEXT_MAX)) } else { Ok(text) }
 }
 
 impl From<&PeerHello> for proto::Hello {

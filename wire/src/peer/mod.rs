@@ -183,7 +183,7 @@ where
     let mut batch = Vec::new();
     while payload.has_remaining() {
         if batch.len() == PEER_BATCH_MESSAGES_MAX {
-            return Err(DecodeError::OverLimit("batch"));
+            return Err(DecodeError::OverLimit("batch", PEER_BATCH_MESSAGES_MAX));
         }
         let message = P::decode_length_delimited(&mut payload).map_err(|_| DecodeError::Protobuf)?;
         batch.push(message.try_into()?);

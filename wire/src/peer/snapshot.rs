@@ -189,7 +189,7 @@ impl TryFrom<proto::RaftConf> for RaftConf {
     fn try_from(conf: proto::RaftConf) -> Result<Self, DecodeError> {
         let lists = [&conf.voters, &conf.learners, &conf.voters_outgoing, &conf.learners_next];
         if lists.iter().any(|list| list.len() > RAFT_CONF_MEMBERS_MAX) {
-            return Err(DecodeError::OverLimit("members"));
+            return Err(DecodeError::OverLimit("members", RAFT_CONF_MEMBERS_MAX));
         }
         Ok(Self {
             voters: conf.voters,

@@ -53,7 +53,7 @@ impl Order {
                 Some(request) => self.error = Some((request, Code::UNSUPPORTED)),
                 None => {}
             },
-            Err(error @ DecodeError::OverLimit(_)) if request_of(payload).is_some() => {
+            Err(error @ DecodeError::OverLimit(..)) if request_of(payload).is_some() => {
                 self.error = Some((request_of(payload).expect("just seen"), error.code()));
             }
             Err(error) => self.close = Some(error.code()),

@@ -9,9 +9,10 @@
 //! Complete frames are decoded in place. Only an incomplete frame is copied, to the session's tail.
 
 use throng_base::{Instant, Key};
-use throng_wire::frame::{ErrorScope, Split, Unknown, request_of, split};
+use throng_wire::frame::{ErrorFrame, ErrorScope, Split, Unknown, request_of, split};
 use throng_wire::limits::message_max;
-use throng_wire::{Code, DecodeError, Frame};
+use throng_wire::link::Refusal;
+use throng_wire::{Cause, Code, DecodeError, Frame};
 use throng_ws::handshake::may_end_after;
 use throng_ws::{Item, Kind, ProtocolError};
 
@@ -252,7 +253,8 @@ impl Gateway {
             Step::Close(code) => self.close(now, key, code),
             Step::Refuse(code) => {
                 if let Some(request) = unknown.request {
-                    self.refuse(now, key, ErrorScope::Request(request), code, 0);
+                    let refusal = Refusal { code, ..Cause::UnknownRequest.into() };
+                    self.send_refusal(now, key, ErrorScope::Request(request), refusal);
                 }
             }
             Step::Go(_) | Step::Stay | Step::Skip | Step::Cut => {}
@@ -264,8 +266,13 @@ impl Gateway {
     fn malformed_frame(&mut self, now: Instant, key: Key, payload: &[u8], error: DecodeError) {
         let is_open = self.sessions.get(key).is_some_and(|session| session.is_open());
         match (error, request_of(payload)) {
-            (DecodeError::OverLimit(_), Some(request)) if is_open => {
-                self.refuse(now, key, ErrorScope::Request(request), error.code(), 0);
+            (DecodeError::OverLimit(..), Some(request)) if is_open => {
+                let code = error.code();
+                self.counters.count_refused_request(code);
+                let scope = ErrorScope::Request(request);
+                let detail = &error.to_string();
+                let refusal = ErrorFrame { scope, code, rule: code.rule(), retry_after_ms: 0, detail };
+                self.push_unreserved(now, key, &Frame::Error(refusal));
             }
             _ => self.close(now, key, error.code()),
         }

@@ -242,7 +242,7 @@ pub(crate) fn list<P, T>(
     convert: impl Fn(P) -> Result<T, DecodeError>,
 ) -> Result<Vec<T>, DecodeError> {
     if items.len() > max {
-        return Err(DecodeError::OverLimit(name));
+        return Err(DecodeError::OverLimit(name, max));
     }
     items.into_iter().map(convert).collect()
 }

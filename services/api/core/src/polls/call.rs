@@ -2,7 +2,7 @@
 
 use throng_base::Instant;
 use throng_wire::frame::{Op, Ping, Pong, Split, request_of, split};
-use throng_wire::{Code, DecodeError, Frame};
+use throng_wire::{Cause, Code, DecodeError, Frame};
 
 use super::mirror::{Ended, Mirror, Ticket, append, refusal};
 use crate::limits::POLL_FRAMES_MAX;
@@ -68,10 +68,12 @@ pub(super) fn frames<'a>(
         let payload = &body[payload];
         match (Frame::decode(payload), request_of(payload)) {
             (Ok(Some(frame)), _) => frames.push(frame),
-            (Ok(None), Some(request)) => append(out, &refusal(request, Code::UNSUPPORTED)),
+            (Ok(None), Some(request)) => {
+                append(out, &refusal(request, Code::UNSUPPORTED, Cause::UnknownRequest.sentence()))
+            }
             (Ok(None), None) => {}
-            (Err(error @ DecodeError::OverLimit(_)), Some(request)) => {
-                append(out, &refusal(request, error.code()))
+            (Err(error @ DecodeError::OverLimit(..)), Some(request)) => {
+                append(out, &refusal(request, error.code(), &error.to_string()))
             }
             (Err(error), _) => return Err(broken(error)),
         }

@@ -304,7 +304,7 @@ impl Mirror {
         // Only reads have long answers, so nothing was done.
         let held = self.answers.iter().filter(|(owner, _)| *owner == ticket).map(|(_, bytes)| bytes.len());
         if frame.payload_len() > FRAME_OVERHEAD_MAX && held.sum::<usize>() > CALL_ANSWER_BYTES_MAX {
-            frame = refusal(id, Code::BUSY);
+            frame = refusal(id, Code::BUSY, "");
         }
         self.answers.push((ticket, frame.encoded().to_vec()));
     }
@@ -495,9 +495,9 @@ pub(super) fn decode(bytes: &[u8]) -> Option<Frame<'_>> {
     Frame::decode(&bytes[payload]).ok()?
 }
 
-pub(super) fn refusal(request: RequestId, code: Code) -> Frame<'static> {
+pub(super) fn refusal(request: RequestId, code: Code, detail: &str) -> Frame<'_> {
     let scope = ErrorScope::Request(request);
-    Frame::Error(ErrorFrame { scope, code, rule: code.rule(), retry_after_ms: 0, detail: "" })
+    Frame::Error(ErrorFrame { scope, code, rule: code.rule(), retry_after_ms: 0, detail })
 }
 
 pub(super) fn append(out: &mut Vec<u8>, frame: &Frame<'_>) {

@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use throng_base::Instant;
 use throng_wire::frame::{Answer, Expiring, Op, PresenceUpdate, ReadUpdate, Reset, SyncEntry, Synced};
-use throng_wire::{ChannelId, Code, Frame, Seq, UserSeq, varint};
+use throng_wire::{Cause, ChannelId, Code, Frame, Seq, UserSeq, varint};
 
 use super::call::{frames, misplaced};
 use super::cursors::{BadCursor, Followed, Input, Owner, State, WatchList, digest};
@@ -126,7 +126,7 @@ impl Poll {
             Frame::Request(id, Op::Subscribe(subscribe)) => {
                 let is_full = state.channels.len() + self.joining.len() >= POLL_CHANNELS_MAX;
                 if state.find(subscribe.channel).is_err() && is_full {
-                    append(&mut self.out, &refusal(id, Code::LIMIT));
+                    append(&mut self.out, &refusal(id, Code::LIMIT, Cause::Subscriptions.sentence()));
                 } else {
                     self.joining.push(subscribe.channel);
                     mirror.forward_subscribe(now, (self.ticket, id), subscribe);
