@@ -109,12 +109,13 @@ impl Problem {
     }
 
     pub(crate) fn name_is_taken() -> Self {
-        Self::new(Code::CONFLICT, "This name is taken.")
+        Self::new(Code::CONFLICT, "This name is taken. Choose another one.")
     }
 
     /// The answer to a failed login. It is the same whether or not the account exists.
     pub(crate) fn wrong_login() -> Self {
-        Self::new(Code::FORBIDDEN, "The name or the password is wrong.").with_status(StatusCode::UNAUTHORIZED)
+        Self::new(Code::FORBIDDEN, "The name or the password is wrong. Check both.")
+            .with_status(StatusCode::UNAUTHORIZED)
     }
 
     /// The answer to a login whose password is right, but which needs a second factor.

@@ -28,7 +28,7 @@ macro_rules! denials {
                 match self { $(Self::$name => $label,)* }
             }
 
-            /// Returns one sentence for the client's developer and the operator. It fits into a WebSocket close frame.
+            /// Returns a text for the client's developer and the operator. It fits into a WebSocket close frame.
             pub fn sentence(self) -> &'static str {
                 match self { $(Self::$name => $sentence,)* }
             }
@@ -65,22 +65,22 @@ denials! {
     Http3 "http3" PROTOCOL "The client has violated HTTP/3, or a limit on its streams.";
     Json "json" PROTOCOL "A text message is not a frame in the JSON form.";
     Origin "origin" PROTOCOL "Pages from this origin may not connect; the server's setting limits.origins lists those that may.";
-    TokenMalformed "token_malformed" TOKEN_INVALID "The token is not a JWT with iss, aud, sub, dev and exp.";
-    TokenAlgorithm "token_algorithm" TOKEN_INVALID "The token's alg is not that of its issuer's key, or its header has crit.";
-    TokenKey "token_key" TOKEN_INVALID "No accepted key of the issuer has the token's kid.";
+    TokenMalformed "token_malformed" TOKEN_INVALID "The token is not a JWT with iss, aud, sub, dev and exp. Pass the access token, and nothing else.";
+    TokenAlgorithm "token_algorithm" TOKEN_INVALID "The token's alg is not that of its issuer's key, or its header has crit. Sign it with the key's algorithm.";
+    TokenKey "token_key" TOKEN_INVALID "No accepted key of the issuer has the token's kid. Get a token for this server, or add the key to it.";
     TokenKeyPending "token_key_pending" UNAVAILABLE "The server is asking the issuer for a key with the token's kid. Try again.";
-    TokenSignature "token_signature" TOKEN_INVALID "The token is not signed with a key of its issuer.";
-    TokenIssuer "token_issuer" TOKEN_INVALID "The server does not trust the token's issuer (iss).";
-    TokenAudience "token_audience" TOKEN_INVALID "The token's audience (aud) does not include the one that the server expects.";
+    TokenSignature "token_signature" TOKEN_INVALID "The token is not signed with a key of its issuer. Pass it unchanged, and check the key that signs it.";
+    TokenIssuer "token_issuer" TOKEN_INVALID "The server does not trust the token's issuer (iss). Correct iss, or add the issuer to the server's settings.";
+    TokenAudience "token_audience" TOKEN_INVALID "The token's audience (aud) does not include the one that the server expects. Issue it for this server.";
     TokenDevice "token_device" TOKEN_INVALID "The token names no device: dev must be a string of 16 lower-case hexadecimal digits.";
     TokenTenant "token_tenant" TOKEN_INVALID "The token's tenant must be a whole number from 0 to 4294967295.";
-    TokenNotYetValid "token_not_yet_valid" TOKEN_INVALID "The token is not valid yet (nbf or iat).";
-    TokenLife "token_life" TOKEN_INVALID "The token is valid for longer than the server's setting tokens.life_max allows.";
-    TokenRestore "token_restore" TOKEN_INVALID "The token was issued (iat) before the server was restored from a backup.";
-    TokenOwner "token_owner" TOKEN_INVALID "The token in RENEW is for another tenant, user or device than the session.";
-    TokenOlder "token_older" TOKEN_INVALID "The token in RENEW was issued (iat) before the one that the session has.";
-    LoggedOut "logged_out" TOKEN_INVALID "This device was logged out.";
-    TokenExpired "token_expired" TOKEN_EXPIRED "The token has expired (exp).";
+    TokenNotYetValid "token_not_yet_valid" TOKEN_INVALID "The token is not valid yet (nbf or iat). Give its times in Unix seconds, and check the issuer's clock.";
+    TokenLife "token_life" TOKEN_INVALID "The token is valid for longer than the server's setting tokens.life_max allows. Give it an earlier exp, in Unix seconds.";
+    TokenRestore "token_restore" TOKEN_INVALID "The token was issued (iat) before the server was restored from a backup. Get a new one.";
+    TokenOwner "token_owner" TOKEN_INVALID "The token in RENEW is for another tenant, user or device than the session. Open a new session for it.";
+    TokenOlder "token_older" TOKEN_INVALID "The token in RENEW was issued (iat) before the one that the session has. Get a new one.";
+    LoggedOut "logged_out" TOKEN_INVALID "This device was logged out. Log in again, or get a new token.";
+    TokenExpired "token_expired" TOKEN_EXPIRED "The token has expired (exp). Get a new one.";
 }
 
 /// A value for each reason, in the order of [`Denial::ALL`].

@@ -131,7 +131,9 @@ impl Caller {
         let message = page.and_then(|page| page.events.into_iter().find(|event| event.seq.0 == seq));
         let files =
             message.map(|message| message.attributes.as_ref().files()).filter(|files| !files.is_empty());
-        files.ok_or_else(|| Problem::new(Code::NO_TARGET, "There is no such message with files."))
+        files.ok_or_else(|| {
+            Problem::new(Code::NO_TARGET, "There is no such message with files. Check its seq.")
+        })
     }
 }
 

@@ -105,9 +105,14 @@ impl Caller {
     ) -> Result<Upload, Problem> {
         let files = self.app.files()?;
         match files.options.file_bytes_max {
-            _ if size == 0 => return Err(Problem::new(Code::LIMIT, "The file is empty.")),
+            _ if size == 0 => {
+                return Err(Problem::new(Code::LIMIT, "The file is empty. Send one with at least one byte."));
+            }
             most if size > most => {
-                return Err(Problem::new(Code::BODY_TOO_LARGE, format!("A file has at most {most} bytes.")));
+                return Err(Problem::new(
+                    Code::BODY_TOO_LARGE,
+                    format!("A file has at most {most} bytes. Send a smaller one."),
+                ));
             }
             _ => files.media.check_space(size).await.map_err(|error| self.app.problem_of(error))?,
         }

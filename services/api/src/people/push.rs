@@ -127,7 +127,11 @@ fn read(new: NewSubscription, push: &Push) -> Result<PushSubscription, Problem> 
         (None, None, Some(token), Some(app)) => match push.apps.iter().find(|(name, _)| *name == app) {
             Some((_, settings)) if settings.accepts(&token) => PushSubscription::App { app, token },
             Some(_) => return Err(wrong("token is not a device token. Send those of APNs in hexadecimal.")),
-            None => return Err(wrong("This server has no such app in push.apns or push.fcm.")),
+            None => {
+                return Err(wrong(
+                    "This server has no such app in push.apns or push.fcm. Give a name from there, or add the app.",
+                ));
+            }
         },
         (None, None, Some(token), None) if push.has_webhook => PushSubscription::Webhook { token },
         (None, None, Some(_), None) => {

@@ -52,7 +52,10 @@ pub(super) async fn serve(
     let index = app.files.iter().position(|(name, _)| is_read && *name == path);
     match index {
         Some(index) => respond(&app, index, &headers),
-        None => Problem::new(Code::NOT_FOUND, "There is nothing at this path.").into_response(),
+        None => {
+            Problem::new(Code::NOT_FOUND, "There is nothing at this path. Look it up in /v1/openapi.json.")
+                .into_response()
+        }
     }
 }
 
