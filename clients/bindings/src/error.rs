@@ -137,10 +137,7 @@ impl From<ConnectError> for ThrongError {
     fn from(error: ConnectError) -> Self {
         match error {
             ConnectError::Store(error) => error.into(),
-            ConnectError::Token(code) => Self::refused(
-                code,
-                "The server does not accept the token. Check its issuer, key and expiry.".into(),
-            ),
+            ConnectError::Token(code, detail) => Self::refused(code, detail),
             ConnectError::Failed(_) | ConnectError::System(_) => Self::unavailable(error),
             ConnectError::NoEndpoint | ConnectError::Endpoint(_) | ConnectError::Roots(_) => {
                 Self::invalid(error)
@@ -164,10 +161,9 @@ impl From<FileError> for ThrongError {
             FileError::Refused { status, code, detail, .. } => Self::of_http(status, code, detail),
             FileError::Network(_) => Self::unavailable(error),
             FileError::Local(error) => error.into(),
-            FileError::Metadata => {
-                Self::invalid(format!("{error}. Remove that in the app, and attach the photo as a file."))
+            FileError::Metadata | FileError::Changed | FileError::NoSuchFile | FileError::Invalid(_) => {
+                Self::invalid(error)
             }
-            FileError::Changed | FileError::NoSuchFile | FileError::Invalid(_) => Self::invalid(error),
         }
     }
 }

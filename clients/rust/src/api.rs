@@ -28,7 +28,7 @@ pub enum ApiError {
     /// After status 401, set a new token.
     #[error("refused with status {status}: {detail}")]
     Refused { status: u16, code: Option<Code>, detail: String, retry_after: Option<Duration> },
-    /// The server cannot be reached, or its answer is late or malformed.
+    /// The path is malformed, the server cannot be reached, or its answer is late or malformed.
     #[error(transparent)]
     Network(#[from] io::Error),
 }
@@ -86,6 +86,10 @@ impl Api {
     /// # Errors
     /// [`ApiError`].
     pub async fn ask(&mut self, method: Method, path: &str, body: Option<&Value>) -> Result<Value, ApiError> {
+        if !path.starts_with('/') {
+            let text = format!("{path:?} is not a path; give one such as /v1/me");
+            return Err(io::Error::new(io::ErrorKind::InvalidInput, text).into());
+        }
         let body = body.map(|body| ("application/json", Bytes::from(body.to_string())));
         let asked = self.http.ask_with(method, path, self.token.as_bytes(), body, API_BYTES_MAX);
         let response = tokio::time::timeout(API_TIME_MAX, asked).await.map_err(io::Error::from)??;

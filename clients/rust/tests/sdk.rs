@@ -247,7 +247,7 @@ async fn a_refused_token_and_a_dead_address_are_reported() {
     server.lock().expect("no panic").refuse_login = Some(Code::TOKEN_INVALID);
     let (url, _) = ws(Arc::clone(&server)).await;
     let error = Client::connect(ClientOptions::new([url], "token")).await.expect_err("refused");
-    assert_eq!(error.to_string(), "token refused: TOKEN_INVALID");
+    assert_eq!(error.to_string(), "token refused: TOKEN_INVALID: no");
     let free = TcpListener::bind("127.0.0.1:0").await.expect("bound").local_addr().expect("bound");
     let mut options = ClientOptions::new([format!("ws://{free}")], "token");
     options.connect_timeout = Duration::from_millis(300);

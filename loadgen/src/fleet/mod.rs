@@ -362,7 +362,7 @@ impl Fleet {
                         ClientEvent::Connected(_) | ClientEvent::TokenRenewed => self.drop_token(number, now),
                         // During a long outage, the token of a session that keeps trying expires.
                         ClientEvent::TokenExpiring { .. }
-                        | ClientEvent::TokenRefused { code: Code::TOKEN_EXPIRED } => {
+                        | ClientEvent::TokenRefused { code: Code::TOKEN_EXPIRED, .. } => {
                             self.renew_token(number, now)
                         }
                         _ => {}

@@ -419,7 +419,7 @@ impl Task for Ramp<'_> {
         self.reach(session).event(driver.fleet.now(), &event);
         match &event {
             ClientEvent::Disconnected { reason, .. } => self.last_reason = Some(reason.to_string()),
-            ClientEvent::TokenRefused { code } => {
+            ClientEvent::TokenRefused { code, .. } => {
                 self.last_reason = Some(format!("token refused: {code}"));
                 self.is_refused = true;
             }

@@ -130,7 +130,7 @@ impl Task for Fill {
             }
             ClientEvent::Acked { .. } => self.acked(driver, user),
             ClientEvent::Answered { result: Err(error), .. } => self.fail(error),
-            ClientEvent::SendFailed { code, .. } | ClientEvent::TokenRefused { code } => self.fail(code),
+            ClientEvent::SendFailed { code, .. } | ClientEvent::TokenRefused { code, .. } => self.fail(code),
             ClientEvent::Closed { reason } if self.writers.contains_key(&user) => self.fail(reason),
             _ => {}
         }

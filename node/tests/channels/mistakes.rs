@@ -5,8 +5,8 @@ use serde_json::Value;
 use super::Person;
 use crate::rig::Node;
 
-/// Who asks, the request, and two parts of the answer's `detail`. `{g}` is a group of the owner and the member, with the owner's
-/// message 3, and `{d}` their direct chat.
+/// Each row has the caller, the request, and the cause and the remedy that the answer's `detail` must contain. `{g}` is a group in
+/// which the owner has sent message 3 to the member. `{d}` is the direct chat of these two.
 const MISTAKES: &str = r#"
 stranger GET {g}                                             | not a member | have a member add you
 owner    GET /v1/channels/general                            | "general" | 32 hexadecimal digits
@@ -83,39 +83,4 @@ fn each_usual_mistake_is_told_its_cause_and_its_remedy() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-}
-
-#[test]
-fn the_rust_sdk_passes_on_cause_and_remedy() {
-    use throng_client::{Client, ClientOptions, Error, Start};
-    use throng_wire::frame::{ChannelClass, Measure};
-    use throng_wire::{Cause, ChannelId, Reaction, Seq, ServerTs, Setting, UserId};
-
-    let dir = tempfile::tempdir().expect("a directory");
-    let node = Node::start(dir.path(), &[]);
-    let options =
-        ClientOptions::new([format!("ws://{}", node.websocket())], Person::log_in(&node, "olga").token);
-    let mistakes = async {
-        let client = Client::connect(options).await.expect("a session");
-        let [group, unknown] = [[1; 16], [2; 16]].map(ChannelId::group);
-        client.create(group, ChannelClass::Group, Vec::new()).await.expect("a group");
-        let seq = client.publish(group, "hello").await.expect("a message").seq;
-        let ban = Measure::Ban(ServerTs::MAX);
-        [
-            (client.publish(unknown, "hello").await.err(), Cause::NotMember),
-            (client.publish(group, vec![0; 100_000]).await.err(), Cause::BodyTooLarge),
-            (client.subscribe(unknown, Start::Head).await.err(), Cause::NotMember),
-            (client.publish(group.encrypted(), "hello").await.err(), Cause::Plaintext),
-            (client.edit(group, Seq(99), "hello").await.err(), Cause::NoMessage),
-            (client.react(group, seq, Reaction { is_added: true, emoji: ":+1:" }).await.err(), Cause::Emoji),
-            (client.configure(group, &[Setting::Name("x".repeat(200).into())]).await.err(), Cause::LongText),
-            (client.configure(group, &[Setting::SlowMode(300_000)]).await.err(), Cause::SlowMode),
-            (client.moderate(group, UserId::of("throng", "sven"), ban).await.err(), Cause::NeverMember),
-        ]
-    };
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
-    let found = runtime.block_on(async { tokio::time::timeout(crate::rig::PATIENCE, mistakes).await });
-    for (found, cause) in found.expect("in time") {
-        assert_eq!(found, Some(Error::Refused(cause.code(), cause.sentence().into())));
-    }
 }

@@ -6,6 +6,7 @@ mod limits;
 mod links;
 mod lists;
 mod mistakes;
+mod sdk_mistakes;
 mod threads;
 
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -456,7 +457,7 @@ fn the_first_screen_has_the_newest_channels_in_one_response_of_bounded_size() {
 async fn is_refused(url: &str, token: &str) -> bool {
     match Client::connect_with_notices(ClientOptions::new([url], token)).await {
         Ok((_client, mut notices)) => ends(&mut notices).await,
-        Err(ConnectError::Token(code)) => code == Code::TOKEN_INVALID,
+        Err(ConnectError::Token(code, _)) => code == Code::TOKEN_INVALID,
         Err(error) => panic!("{error}"),
     }
 }
@@ -485,7 +486,7 @@ fn a_blocked_person_can_neither_open_a_chat_nor_write() {
 async fn ends(notices: &mut throng_client::Notices) -> bool {
     let refused = async {
         while let Some(notice) = notices.next().await {
-            if matches!(notice, Ok(ClientEvent::TokenRefused { code: Code::TOKEN_INVALID })) {
+            if matches!(notice, Ok(ClientEvent::TokenRefused { code: Code::TOKEN_INVALID, .. })) {
                 return true;
             }
         }

@@ -67,7 +67,7 @@ fn pages_are_counted_by_their_source() {
         write(&client, channel).await;
         fetch(&client, channel, Freshness::Linearizable).await;
         fetch(&client, channel, Freshness::Stale).await;
-        client.list(channel, Selection::Since(ServerTs(1))).await.expect("a list");
+        client.list(channel, Selection::Since(ServerTs(0))).await.expect("a list");
         let unknown = client.fetch(ChannelId::group([7; 16]), Cursor::default(), 1, Freshness::Stale).await;
         unknown.expect_err("a refusal, which is not a page");
     });

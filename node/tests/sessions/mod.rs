@@ -58,7 +58,8 @@ fn a_client_renews_three_tokens_on_one_connection_until_it_is_logged_out() {
             assert_eq!(next().await, ClientEvent::TokenRenewed);
         }
         assert_eq!(node.operate(&["user", "logout", "sub:alice"]).code, Some(0));
-        assert_eq!(next().await, ClientEvent::TokenRefused { code: Code::TOKEN_INVALID });
+        let detail = "This device was logged out. Log in again, or get a new token.".into();
+        assert_eq!(next().await, ClientEvent::TokenRefused { code: Code::TOKEN_INVALID, detail });
     });
     await_counter(&node, "throng_token_renewals_total", 3);
 }

@@ -136,9 +136,10 @@ impl Attributes {
     }
 }
 
+/// An application may name any number. The largest that fits is not that of a message either.
 fn seq_value(seq: Seq) -> BytesMut {
     let mut value = BytesMut::new();
-    varint::encode(seq.0, &mut value);
+    varint::encode(seq.0.min(varint::MAX), &mut value);
     value
 }
 

@@ -168,7 +168,9 @@ impl Session {
                 Ok(ClientEvent::Disconnected { reason, .. }) => {
                     self.set_status(Status::Offline { reason: reason.to_string() })
                 }
-                Ok(ClientEvent::TokenRefused { code }) if self.client.route().borrow().endpoint.is_none() => {
+                Ok(ClientEvent::TokenRefused { code, .. })
+                    if self.client.route().borrow().endpoint.is_none() =>
+                {
                     self.set_status(Status::Offline { reason: format!("the token was refused: {code}") });
                 }
                 Ok(ClientEvent::Closed { reason }) => return Err(ThrongError::unavailable(reason)),

@@ -72,6 +72,8 @@ pub enum ClientEvent {
     TokenRefused {
         /// Why the token was refused.
         code: Code,
+        /// The cause and the remedy, in English. It is empty over polls, and after a refusal during a move.
+        detail: String,
     },
     /// The session's token is about to expire, and the client has no other. Pass a new one to `set_token`, and the session
     /// continues without reconnecting. The event is repeated every few seconds until the server has accepted one.

@@ -329,7 +329,7 @@ impl Driver {
                 let _ = reply.send(Ok(()));
             }
             Command::Watch { users, reply } => {
-                let _ = reply.send(self.machine.watch(now, users).map_err(|_| Error::Full));
+                let _ = reply.send(self.machine.watch(now, users).map_err(|_| Error::too_many_watched()));
             }
             Command::SetInvisible { is_invisible, reply } => {
                 self.machine.set_invisible(now, is_invisible);
@@ -532,7 +532,7 @@ impl Driver {
                 self.session.get_or_init(|| session.clone());
                 Some(Ok(()))
             }
-            ClientEvent::TokenRefused { code } => Some(Err(ConnectError::Token(*code))),
+            ClientEvent::TokenRefused { code, detail } => Some(Err(ConnectError::token(*code, detail))),
             ClientEvent::Closed { reason } => Some(Err(ConnectError::Failed(Some(reason.clone())))),
             _ => None,
         };

@@ -129,7 +129,7 @@ impl Keeper {
             }
             // A token that has had a session becomes invalid through a logout (SPEC W-AUTH-4). Any other may be a mistake
             // of the application, which must not cost the user's unsent messages.
-            ClientEvent::TokenRefused { code }
+            ClientEvent::TokenRefused { code, .. }
             | ClientEvent::Disconnected { reason: Reason::Closed { code, .. }, .. } => {
                 let has_ended = !machine.is_open() && core::mem::take(&mut self.had_session);
                 if !has_ended || code != Code::TOKEN_INVALID {

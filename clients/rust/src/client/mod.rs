@@ -257,9 +257,10 @@ impl Client {
     /// below are shorthands for this one.
     ///
     /// # Errors
-    /// See [`Error`].
+    /// [`Error::Refused`] with [`Code::LIMIT`] for a time that is obviously not in Unix milliseconds; otherwise see [`Error`].
     pub async fn ask<R: Ask>(&self, request: R) -> Result<R::Answer, Error> {
-        R::Answer::take(self.request(request.into()).await?).ok_or_else(Error::wrong_answer)
+        let request = with_checked_time(request.into())?;
+        R::Answer::take(self.request(request).await?).ok_or_else(Error::wrong_answer)
     }
 
     pub(crate) async fn request(&self, request: Op) -> Result<Answer, Error> {
@@ -506,7 +507,7 @@ impl Client {
     /// [`ClientEvent::Presence`](crate::ClientEvent::Presence), and again after each change.
     ///
     /// # Errors
-    /// [`Error::Full`] if there are more; [`Error::Closed`].
+    /// [`Error::Refused`] with [`Code::LIMIT`] if there are more; [`Error::Closed`].
     pub async fn watch(&self, users: Vec<UserId>) -> Result<(), Error> {
         self.command(|reply| Command::Watch { users, reply }).await
     }
@@ -620,6 +621,19 @@ fn guarded(channel: ChannelId, content: Content) -> Result<Content, Error> {
         Action::read_in(&channel, content.kind, content.attributes.as_ref(), &content.body)?;
     }
     Ok(content)
+}
+
+/// A server accepts any time in a binary frame, so a ban until a time in seconds would silently have no effect.
+fn with_checked_time(mut request: Op) -> Result<Op, Error> {
+    let (name, time) = match &mut request {
+        Op::List(List { selection: Selection::Since(time), .. }) => ("since", time),
+        Op::Moderate(Moderate { measure: Measure::Mute(time) | Measure::Ban(time), .. }) => ("until", time),
+        Op::Flag(Flag { change: FlagChange::MutedUntil(time), .. }) => ("muted_until", time),
+        _ => return Ok(request),
+    };
+    *time =
+        ServerTs::checked(name, time.0).map_err(|wrong| Error::Refused(Code::LIMIT, wrong.to_string()))?;
+    Ok(request)
 }
 
 /// The reason why the last connection attempt failed.

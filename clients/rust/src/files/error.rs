@@ -26,13 +26,15 @@ pub enum FileError {
     #[error(transparent)]
     Local(io::Error),
     /// The size or the modification time of the local file differs from that at the beginning of the upload.
-    #[error("the file has changed since its upload began")]
+    #[error("the file has changed since its upload began; begin a new upload")]
     Changed,
     /// A server cannot remove the metadata of an encrypted photo. Remove it first, and upload the result as a file.
-    #[error("an encrypted photo would keep its metadata, such as the position")]
+    #[error(
+        "an encrypted photo would keep its metadata, such as the position; remove that first, and upload it as a file"
+    )]
     Metadata,
     /// The message has files, but none with this id.
-    #[error("the message has no such file")]
+    #[error("the message has no such file; take the id from its attributes")]
     NoSuchFile,
     /// The named part of a request or an answer is missing or malformed.
     #[error("invalid {0}")]

@@ -41,7 +41,10 @@ impl Files {
         treatment: Treatment,
     ) -> Result<Upload, FileError> {
         let path = path.as_ref();
-        let source = Source::of(path).await.map_err(FileError::Local)?;
+        let source = Source::of(path).await.map_err(|error| {
+            let text = format!("cannot read {}: {error}; give the path of a file", path.display());
+            FileError::Local(io::Error::new(error.kind(), text))
+        })?;
         let name = STANDARD.encode(path.file_name().unwrap_or_default().as_encoded_bytes());
         let is_photo = media_type(path).is_some_and(|it| it.starts_with("image/"));
         let (metadata, key) = match (channel.is_encrypted(), treatment) {

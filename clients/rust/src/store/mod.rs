@@ -23,7 +23,7 @@ use crate::limits::{CACHE_BYTES_MAX, CACHED_EVENTS_MAX};
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum StoreError {
     /// Another process has opened the file, or another client uses this store.
-    #[error("the store is in use by another process or client")]
+    #[error("the store is in use by another process or client; close that one first")]
     InUse,
     /// The file cannot be read or written, or is not a store of this version.
     #[error("the store has failed: {0}")]

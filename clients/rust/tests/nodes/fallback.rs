@@ -70,7 +70,7 @@ async fn a_client_polls_if_upgrades_hang_and_resumes_when_its_polls_break() {
     let mut options = node.options(&proxy.urls[2], "alice");
     options.token.push('x');
     let refused = Client::connect(options).await;
-    assert!(matches!(refused, Err(ConnectError::Token(Code::TOKEN_INVALID))), "{refused:?}");
+    assert!(matches!(refused, Err(ConnectError::Token(Code::TOKEN_INVALID, _))), "{refused:?}");
 }
 
 #[tokio::test]

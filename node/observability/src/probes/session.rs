@@ -159,7 +159,7 @@ impl Prober {
         let client =
             match Client::connect_through(tls::dialer().map_err(|error| unfit(&error))?, options).await {
                 Ok((client, _)) => client,
-                Err(ConnectError::Token(code)) => {
+                Err(ConnectError::Token(code, _)) => {
                     let own = self.sources.ready.node;
                     let why = format!(
                         "it refuses the tokens of node {own} ({code}); all nodes need the same token keys"

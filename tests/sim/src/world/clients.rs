@@ -339,11 +339,12 @@ impl World {
                 self.model.violations.push(format!("C5: client {actor}'s inbox was reset"));
             }
             // A token expires if its user's shard stays without a leader.
-            ClientEvent::TokenExpiring { .. } | ClientEvent::TokenRefused { code: Code::TOKEN_EXPIRED } => {
+            ClientEvent::TokenExpiring { .. }
+            | ClientEvent::TokenRefused { code: Code::TOKEN_EXPIRED, .. } => {
                 let token = format!("{} {}", self.actors[actor].name, self.now.as_millis());
                 self.actors[actor].machine.set_token(self.now, token.into());
             }
-            ClientEvent::TokenRefused { code } => {
+            ClientEvent::TokenRefused { code, .. } => {
                 self.model.violations.push(format!("client {actor}'s token was refused with {code}"));
             }
             ClientEvent::Closed { reason } => {

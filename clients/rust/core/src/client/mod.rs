@@ -331,10 +331,9 @@ impl Client {
         let is_supported = request.info().callers.has_clients() && !matches!(request, Op::Subscribe(_));
         let id = self.requests.add_user(now, request, now + self.config.request_deadline);
         if !is_supported {
-            self.answer(
-                id,
-                Err(RequestError::Refused(Code::UNSUPPORTED, "A session cannot make this request.".into())),
-            );
+            let detail =
+                "This request cannot be made directly. Leave it out, or call subscribe for SUBSCRIBE.";
+            self.answer(id, Err(RequestError::Refused(Code::UNSUPPORTED, detail.into())));
         }
         self.work(now);
         Ok(id)

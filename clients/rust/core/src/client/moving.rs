@@ -219,7 +219,7 @@ impl Client {
             ClientRule::GiveUp => return,
             ClientRule::Reauthenticate if self.spare_shows_token => {
                 self.refused = Some(code);
-                self.emit(ClientEvent::TokenRefused { code });
+                self.emit(ClientEvent::TokenRefused { code, detail: String::new() });
             }
             ClientRule::Reauthenticate | ClientRule::Retry | ClientRule::Resume => {}
         }

@@ -269,7 +269,11 @@ impl Client {
             }
             (_, Some(code)) => {
                 self.phase = Phase::Parked;
-                self.emit(ClientEvent::TokenRefused { code });
+                let detail = match reason {
+                    Reason::Closed { rule: ClientRule::Reauthenticate, text, .. } => text,
+                    _ => String::new(),
+                };
+                self.emit(ClientEvent::TokenRefused { code, detail });
             }
             (_, None) => self.reconnect_later(now, reason, retry_after),
         }

@@ -402,7 +402,7 @@ fn a_ping_that_requests_an_answer_gets_one() {
 fn a_refused_token_pauses_the_client_until_there_is_a_new_one() {
     let mut world = World::new(STREAM, 17);
     world.server.refuse_login = Some(Code::TOKEN_EXPIRED);
-    let refused = ClientEvent::TokenRefused { code: Code::TOKEN_EXPIRED };
+    let refused = ClientEvent::TokenRefused { code: Code::TOKEN_EXPIRED, detail: "no".into() };
     world.run_until("refusal", SECOND, |world| world.events.contains(&refused));
     world.run_for(MINUTE);
     assert_eq!(world.connects.len(), 1, "a second attempt with the same token is useless");
@@ -672,7 +672,7 @@ fn a_refusal_with_an_unknown_code_is_handled_by_its_rule() {
     }
 
     let id = refused(&mut world, ClientRule::Reauthenticate);
-    let parked = ClientEvent::TokenRefused { code: LATER };
+    let parked = ClientEvent::TokenRefused { code: LATER, detail: "why".into() };
     world.run_until("the request for a token", SECOND, |world| world.count(|event| *event == parked) == 1);
     world.client.set_token(world.now, Bytes::from_static(b"new token"));
     world.run_until("the answer", MINUTE, |world| acked(world, id) == 1);
