@@ -260,10 +260,11 @@ impl Client {
         self.0.run(|session| async move {
             let is_path = path.starts_with("/v1/") && path.bytes().all(|byte| byte.is_ascii_graphic());
             let method = method.to_ascii_uppercase().parse().ok().filter(|_| is_path);
-            let wrong = "Give a method such as GET, and a path that begins with /v1/ and has its other characters percent-encoded.";
+            let wrong = "The method or the path is malformed. Give a method such as GET, and a path that begins with /v1/ and has its other characters percent-encoded.";
             let method = method.ok_or_else(|| ThrongError::invalid(wrong))?;
             let body = body.map(|body| serde_json::from_str(&body)).transpose();
-            let body = body.map_err(|error| ThrongError::invalid(format!("The body must be JSON: {error}")))?;
+            let wrong = |error| format!("The body is not JSON: {error}. Encode it with a JSON library.");
+            let body = body.map_err(wrong).map_err(ThrongError::invalid)?;
             Ok(session.ask(method, &path, body.as_ref()).await?.to_string())
         })
         .await

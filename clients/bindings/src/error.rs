@@ -150,7 +150,9 @@ impl From<ApiError> for ThrongError {
     fn from(error: ApiError) -> Self {
         match error {
             ApiError::Refused { status, code, detail, .. } => Self::of_http(status, code, detail),
-            ApiError::Network(error) => Self::unavailable(format!("The server cannot be reached: {error}")),
+            ApiError::Network(error) => Self::unavailable(format!(
+                "The server cannot be reached: {error}. Check the URL and the network."
+            )),
         }
     }
 }

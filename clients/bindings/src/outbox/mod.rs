@@ -219,7 +219,9 @@ impl Outbox {
     fn get(&self, id: u64) -> Result<Entry> {
         let found = self.entries.borrow().iter().find(|entry| entry.id == id && entry.seq.is_none()).cloned();
         found.ok_or_else(|| {
-            ThrongError::invalid("The outbox has no such message. It may have been sent or discarded.")
+            ThrongError::invalid(
+                "The outbox has no such message. It may have been sent or discarded. Use an id from `unsent`.",
+            )
         })
     }
 
