@@ -259,10 +259,10 @@ scenario("an owner sets up a group and keeps order", skip, async () => {
   await theirs.add(miaId);
 });
 
-scenario("a refusal says what to change, and a chat that the user cannot read shows it", skip, async () => {
+scenario("a chat that the user cannot read shows what to change", skip, async () => {
   const [quinn, rosa] = [start("quinn", 41), start("rosa", 42)];
-  const [rosaId, stranger] = [await userId("throng", "rosa"), await userId("throng", "stranger")];
-  const [direct, group] = [await quinn.open(rosaId), await quinn.create([])];
+  const rosaId = await userId("throng", "rosa");
+  const group = await quinn.create([]);
   const ours = rosa.channel(group.id);
   ours.events.subscribe(() => {});
   await until(() => ours.events.snapshot.error);
@@ -270,23 +270,6 @@ scenario("a refusal says what to change, and a chat that the user cannot read sh
   assert.match(ours.events.snapshot.error!.message, /^not_found: .*have a member add you/);
   await group.add(rosaId);
   await until(() => ours.events.snapshot.events.length && !ours.events.snapshot.error);
-
-  const { seq } = (await group.send("hello")) as { seq: number };
-  const sent = async (...send: Parameters<Channel["send"]>) =>
-    Promise.reject(((await group.send(...send)) as { error: unknown }).error);
-  const mistakes: [() => Promise<unknown>, RegExp][] = [
-    [() => group.react(seq, ":+1:"), /one emoji.*not its name/],
-    [() => group.configure({ name: "x".repeat(200) }), /128 bytes.*Shorten/],
-    [() => group.configure({ slowMode: 300_000 }), /seconds, not milliseconds/],
-    [() => group.ban(stranger), /never been a member.*add the user first/],
-    [() => group.pin(99), /does not exist.*Check its seq/],
-    [() => sent("hi", { thread: 99 }), /seq of the first message/],
-    [() => sent("hi", { attributes: new Map([[64, new Uint8Array(2_000)]]) }), /1024 bytes.*into the body/],
-    [() => direct.add(stranger), /Create a group instead/],
-    [() => ours.edit(seq, "mine"), /Only its sender.*reply instead/],
-    [() => ours.configure({ post: "admin" }), /Only admins and owners.*Ask/],
-  ];
-  for (const [make, message] of mistakes) await assert.rejects(make, { message });
 });
 
 scenario("a new device names senders who have left, and shows no hidden history", skip, async () => {

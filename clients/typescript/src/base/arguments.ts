@@ -25,9 +25,14 @@ export const checkType = <T>(value: T, name: string, type: "string" | "boolean" 
 export const checkNumber = (value: number, name: string): number =>
   demand(value, name, Number.isSafeInteger(value) && value >= 0, "an integer >= 0");
 
-/** 0 means none. Any other time before March 1973 is in seconds, or is a duration. */
-export const checkTime = (value: number, name: string): number =>
-  demand(value, name, !checkNumber(value, name) || value >= 1e11, "a time in Unix milliseconds, as from Date.now()");
+/** The end of a mute or a ban that does not end. It is the latest time that a frame can hold. */
+export const FOREVER = 2 ** 48 - 1;
+
+/** The rule of SPEC W-JSON-9. 0 means none, and the other times that it refuses are in another unit, or are durations. */
+export function checkTime(value: number, name: string): number {
+  const isTime = !checkNumber(value, name) || (value >= 1e11 && value < 1e15) || value === Number.MAX_SAFE_INTEGER;
+  return Math.min(demand(value, name, isTime, "a time in Unix milliseconds, as from Date.now()"), FOREVER);
+}
 
 /** Plain JavaScript would otherwise ignore a misspelt option. */
 export function checkFields<T extends object>(value: T, name: string, known: readonly string[]): T {
@@ -44,7 +49,7 @@ export const checkChoice = <T>(value: T, name: string, choices: readonly T[]): T
 /** Someone who asks for encryption in the wrong place must not get a plain chat. */
 export function checkPlain<T>(options: T): T {
   if ((checkType(options, "options", "object") as { encrypted?: unknown }).encrypted)
-    throw mistake("use keysOf(client)");
+    throw mistake("this call does not encrypt; use keysOf(client)");
   return options;
 }
 

@@ -19,7 +19,8 @@ export const refusal = (frame: { code: number; rule: number; retryAfterMs: numbe
 export const thrown = (from: Failure): ThrongError => Object.assign(new Error(from.message), from);
 
 /** The error of calls that `close()` has ended, or that follow it. */
-export const closed = (reason = "the client was closed"): ThrongError => thrown(failure("closed", reason, "give up"));
+export const closed = (reason = "the client was closed"): ThrongError =>
+  thrown(failure("closed", `${reason}; call connect() for a new client`, "give up"));
 
 /** The error of a send that an earlier login may have stored. */
 export const disowned = (): Failure =>

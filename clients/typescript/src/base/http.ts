@@ -84,6 +84,7 @@ async function unanswered({ origin }: URL, isProven: boolean, error: Error, sign
       if (await probe.catch(() => {})) return mistake(`${origin} does not allow this page (CORS); ${advice}`);
       what += `; if it is running, ${advice}`;
     }
+    if (!page) what += "; check url, and that the server runs";
   }
   return thrown(failure("offline", what));
 }

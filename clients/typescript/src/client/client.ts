@@ -30,6 +30,7 @@ import {
   checkTime,
   checkType,
   demand,
+  FOREVER,
 } from "../base/arguments.js";
 import { thrown } from "../base/errors.js";
 import { checkOptions } from "../connection/setup.js";
@@ -54,9 +55,6 @@ import {
   Selection,
 } from "../wire/values.js";
 import { settingsOf, writeSettings } from "./settings.js";
-
-/** The end of a mute or a ban that does not end. */
-const FOREVER = 2 ** 48 - 1;
 
 type Content = string | Uint8Array;
 export type Call = <N extends keyof Calls>(
@@ -281,8 +279,7 @@ export class ChannelView implements Channel {
   }
 
   async #moderate(user: string, measure: Measure, until: number, role?: Role): Promise<void> {
-    checkTime(until, "until");
-    await this.#ask("MODERATE", { user: checkId(user), measure, until, role });
+    await this.#ask("MODERATE", { until: checkTime(until, "until"), user: checkId(user), measure, role });
   }
 
   banned() {

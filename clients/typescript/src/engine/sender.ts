@@ -59,8 +59,10 @@ export class Sender {
     if (known) return known[1];
     if (sends.length >= SENDS_MAX) return { outcome: "rejected", error: failure("busy", "too many unsent messages") };
     // Only the keys of encryption/room.ts begin like this.
-    if (isEncrypted(chan.id) && key[0] !== "!")
-      return { outcome: "rejected", error: failure(MISCONFIGURED, "pass encryption to connect()", "give up") };
+    if (isEncrypted(chan.id) && key[0] !== "!") {
+      const error = failure(MISCONFIGURED, "this chat is encrypted; pass encryption to connect()", "give up");
+      return { outcome: "rejected", error };
+    }
     if (!sends.some((send) => send.key === key)) {
       const { id: channel } = chan;
       const send: Send = {
@@ -150,7 +152,7 @@ export class Sender {
         slots--;
         if (connection.send("PUBLISH", { ...publish, channel })) continue;
         const { clientMsgId } = publish;
-        const detail = `more than ${bodyMax} bytes`;
+        const detail = `the message is longer than ${bodyMax} bytes; split it, or send it as a file`;
         this.refused(chan, { clientMsgId, code: Code.BODY_TOO_LARGE, rule: RuleNo.GiveUp, retryAfterMs: 0, detail });
       }
       this.#hideLoaded(chan); // the timeline may have skipped their events
