@@ -69,15 +69,10 @@ fn normalised(payload: &Value) -> Option<Value> {
 /// An attachment becomes a quote.
 fn attachment(it: &Value) -> String {
     let field = |field: &Value| after(bold(&field["title"]), ": ", text(&field["value"]));
-    let lines = [
-        bold(&it["title"]),
-        address(&it["title_link"]),
-        text(&it["author_name"]),
-        text(&it["text"]),
-        blocks(it),
-    ];
-    let content =
-        or(join(lines.into_iter().chain(items(&it["fields"]).map(field)), "\n"), || text(&it["fallback"]));
+    let title = join([bold(&it["title"]), address(&it["title_link"])], "\n");
+    let body = join([text(&it["text"]), blocks(it)].into_iter().chain(items(&it["fields"]).map(field)), "\n");
+    let body = if title.is_empty() { or(body, || text(&it["fallback"])) } else { body };
+    let content = join([title, text(&it["author_name"]), body], "\n");
     let mark = it["color"].as_str().filter(|_| !content.is_empty()).and_then(mark_of).unwrap_or_default();
     let lines = [
         after(mark.to_owned(), " ", content),
@@ -225,6 +220,7 @@ mod tests {
                 json!({"text": "2 failed", "blocks": [{"type": "header", "text": "Tests"}, {"type": "chart"}]}),
                 "2 failed\n**Tests**",
             ),
+            (json!({"attachments": [{"author_name": "CI", "fallback": "red"}]}), "> CI\n> red"),
             (json!({"blocks": [table, date]}), "| Test | State |\n| --- | --- |\n| a\\|b | red |\nMonday"),
         ] {
             assert_eq!(render(&payload).as_deref(), Some(expected), "{payload}");

@@ -209,10 +209,13 @@ fn links(text: &str, is_wanted: fn(&str) -> bool) -> String {
         let shown = match target.strip_prefix(['!', '@', '#']) {
             _ if !is_wanted(label) => return None,
             Some(name @ ("channel" | "here" | "everyone")) if target.starts_with('!') => mention(name),
-            Some(name) if target.starts_with('@') && (label.is_empty() || label == name) => mention(name),
-            Some(name) if label.is_empty() => {
-                format!("{}{name}", if target.starts_with('#') { '#' } else { '@' })
+            Some(name)
+                if target.starts_with('@') && (label.is_empty() || label.eq_ignore_ascii_case(name)) =>
+            {
+                mention(name)
             }
+            Some(_) if label.is_empty() && target.starts_with('!') => return None, // such as <!DOCTYPE html>
+            Some(_) if label.is_empty() => target.to_owned(),
             Some(_) => label.to_owned(),
             None if ["http://", "https://", "mailto:"].iter().any(|it| target.starts_with(it)) => {
                 link(label, target)
@@ -262,6 +265,7 @@ mod tests {
             "/var/*/log/*",
             "*é",
             "rm *.log,*.tmp",
+            "<!DOCTYPE html>",
             "arn:aws:x:1",
             "https://a.example/:x:/r?a=~'x',b=~'y'&c=*,d=*&e",
         ] {
