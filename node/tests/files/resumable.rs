@@ -152,3 +152,14 @@ fn bytes_that_arrive_after_collection_or_after_a_logout_are_not_kept() {
     assert_eq!(chat.patch(&chat.node, &stolen, 0, b"1234567890"), 204);
     chat.await_blobs(&[&chat.finish(&chat.node, &stolen).json(200)]);
 }
+
+#[test]
+fn a_post_stands_for_a_patch_if_it_says_so() {
+    let chat = Chat::start();
+    let upload = chat.location(4);
+    let headers = [TUS, BYTES, "Upload-Offset: 0", "X-HTTP-Method-Override: PATCH"];
+    let post =
+        |headers| request(&chat.node, &chat.alice.token, &format!("POST {upload}"), headers, b"ab").status;
+    assert_eq!([post(&headers[..3]), post(&headers)], [405, 204]);
+    assert_eq!(chat.offset(&chat.node, &upload), 2);
+}

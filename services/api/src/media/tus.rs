@@ -52,6 +52,18 @@ pub(crate) fn routes() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(finish_upload))
 }
 
+/// Java's HttpURLConnection cannot send PATCH, so tus lets a POST stand for it. This must happen before a route is chosen.
+pub(crate) fn override_method<B>(request: &mut axum::http::Request<B>) {
+    if request.method() == Method::POST
+        && request.uri().path().starts_with("/v1/uploads/")
+        && let Some(named) = request.headers().get("x-http-method-override")
+        && let Some(method) =
+            [Method::PATCH, Method::DELETE].into_iter().find(|method| named == method.as_str())
+    {
+        *request.method_mut() = method;
+    }
+}
+
 async fn check_version(request: Request, next: Next) -> Response {
     let is_known = request.headers().get(RESUMABLE).is_some_and(|version| version == VERSION);
     let mut response = match is_known || request.method() == Method::OPTIONS {

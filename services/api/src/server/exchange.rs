@@ -37,6 +37,7 @@ use crate::connection::{Connection, Wire};
 use crate::limits::{
     DISCARD_PAUSE, DISCARD_SILENCE_MAX, DISCARD_TIME_MAX, MESSAGE_BYTES_MAX, PARK_AFTER, READ_BUFFER_BYTES,
 };
+use crate::media::tus;
 use crate::server::threads::Threads;
 
 /// What all connections share.
@@ -114,6 +115,7 @@ impl Server {
                     // What hyper needs to know for the response.
                     let head = head_of(&request, "/", |name| name == header::CONNECTION);
                     let (mut request, is_read) = detach(request);
+                    tus::override_method(&mut request);
                     request.extensions_mut().insert(Arc::clone(peer));
                     let mut handling: Handling = Box::pin(self.router.call(request));
                     match http.await_briefly(&mut handling, &is_read).await? {
