@@ -8,6 +8,7 @@ use throng_wire::{Attributes, Code, Content};
 
 use super::{id_of, minted, text};
 use crate::channels::Person;
+use crate::polls::client::Pending;
 use crate::rig::{Node, wait};
 use crate::search::start;
 
@@ -86,11 +87,51 @@ async fn a_customer_sees_the_seller_but_can_neither_see_nor_reach_another_custom
     let open = Open { peer: ann.id.parse().expect("an id"), is_encrypted: false };
     assert!(matches!(session.ask(open).await, Err(Error::Refused(Code::FORBIDDEN, _))));
 
+    eve.must("PUT", &format!("/v1/me/contacts/{}", ann.id), Value::Null);
+    let export =
+        Pending::get(&shop.node.websocket(), &shop.backend.token, "/v1/service/users/sub:eve/export");
+    let mut archive = zip::ZipArchive::new(std::io::Cursor::new(export.finish().1)).expect("an archive");
+    let account: Value =
+        serde_json::from_reader(archive.by_name("account.json").expect("there")).expect("JSON");
+    assert_eq!(account["contacts"], json!([{"id": ann.id}]), "a guessed id leads to no name");
+
     let mut trusted = user_of(&shop.node, &mut shop.backend, json!({"subject": "seller", "may_add": true}));
     trusted.must("PUT", &format!("{of_eve}/members/sub:courier"), Value::Null);
     assert_eq!(shop.rival.get(&format!("/v1/users?ids={}", ann.id))["users"], json!([]));
     let script = json!({"display_name": "Eve", "photo": "javascript:alert(1)"});
     assert_eq!(shop.backend.status("PUT", "/v1/service/users/sub:eve", script), 422);
+}
+
+#[test]
+fn a_webhook_has_its_name_and_a_backend_downloads_with_its_token() {
+    let mut shop = Shop::start("");
+    let mut eve = shop.user("eve");
+    let order = shop.order(&eve);
+    let hook = json!({"name": "Parcels"});
+    let created = shop.backend.ask_with(
+        "POST",
+        &format!("{order}/hooks"),
+        &[("Throng-User", "sub:seller")],
+        Some(&hook),
+    );
+    assert_eq!(created.0, 201, "{}", created.1);
+    assert!(names(&eve.get(&format!("{order}/members?profiles=true"))["users"]).contains(&"Parcels"));
+
+    let file = eve.must("POST", &format!("{order}/files"), json!("receipt"));
+    let seq = eve.must("POST", &format!("{order}/messages"), json!({"files": [file]}))["seq"].take();
+    let links = shop.backend.get(&format!("{order}/messages/{seq}/files"));
+    assert_eq!(shop.backend.get(text(&links["files"][0]["url"])), "receipt");
+}
+
+/// SPEC W-AUTH-9.
+#[test]
+fn a_customer_who_inherits_a_chat_cannot_delete_it() {
+    let mut shop = Shop::start("");
+    let [mut seller, mut eve] = ["seller", "eve"].map(|subject| shop.user(subject));
+    let order = shop.order(&eve);
+    seller.must("DELETE", &format!("{order}/members/me"), Value::Null);
+    assert_eq!(eve.status("DELETE", &order, Value::Null), 403);
+    assert_eq!(shop.backend.ask_with("DELETE", &order, &[("Throng-User", "sub:eve")], None).0, 204);
 }
 
 /// SPEC W-ATT-7.

@@ -3,7 +3,7 @@
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use throng_database::ChannelData;
-use throng_wire::{ChannelSettings, Rules, Setting, frame};
+use throng_wire::{ChannelSettings, Code, Reach, Rules, Setting, frame};
 use utoipa::ToSchema;
 
 use super::{Channel, Class, RoleName};
@@ -197,6 +197,10 @@ pub(crate) async fn delete_channel(
     Path(channel): Path<String>,
 ) -> Result<StatusCode, Problem> {
     let channel = id(&channel)?;
+    // A managed user becomes the owner of a chat that the others have left (SPEC W-AUTH-9).
+    if caller.bearer.reach == Reach::Managed {
+        return Err(Problem::new(Code::FORBIDDEN, "Only the backend deletes chats. Leave the chat instead."));
+    }
     caller.ask(frame::CloseChannel { channel }).await?;
     if let Ok(store) = caller.app.store().await {
         // Deleting a group needs no database. A backend can still empty a record that stays.

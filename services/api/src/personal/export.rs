@@ -206,7 +206,14 @@ impl Archive {
                     .into();
             for (name, list) in [("contacts", PeopleList::Contacts), ("blocked", PeopleList::Blocked)] {
                 let users = self.person.ask(People { list }).await?.users;
-                account[name] = json!(self.person.app.profiles(tenant, &users).await?);
+                // Anyone can list any id, so the profile of a backend's user must not follow from it (decision 0143).
+                let accounts =
+                    if tenant == ACCOUNTS_TENANT { store.people(&users).await? } else { Vec::new() };
+                let described = |user: &UserId| match accounts.iter().find(|account| account.user == *user) {
+                    Some(account) => json!(Profile::from(account.clone())),
+                    None => json!({ "id": user.to_string() }),
+                };
+                account[name] = users.iter().map(described).collect();
             }
         }
         self.begin("account.json")?;

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use throng_api_core::slack::{self, Mention, Message};
 use throng_api_core::{Bearer, DisplayName, Name, form};
-use throng_database::{ACCOUNTS_TENANT, Incoming, Person};
+use throng_database::{ACCOUNTS_TENANT, BackendUser, Incoming, Person};
 use throng_runtime::unix_millis;
 use throng_wire::allowance::reads;
 use throng_wire::attributes::EVERYONE;
@@ -143,6 +143,10 @@ pub(crate) async fn create_hook(
         }
         // A new password may have ended the creator's webhooks just before this one was stored.
         let joining = async {
+            if tenant != ACCOUNTS_TENANT {
+                let profile = BackendUser { user, display_name: hook.name.clone(), photo: String::new() };
+                store.set_backend_user(tenant, &profile).await?;
+            }
             if !is_service && app.has_login(caller.bearer).await? == Some(false) {
                 return Err(login_ended());
             }
