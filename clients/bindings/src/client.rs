@@ -120,7 +120,10 @@ pub async fn connect(options: Options, subject: String, tokens: Arc<dyn TokenSou
         }
         let patience = if stored.is_some() { TOKEN_WAIT } else { SESSION_WAIT };
         let token = tokio::time::timeout(patience, tokens.token()).await;
-        let login = match token.map_err(|_| ThrongError::unavailable("The token source does not answer.")).flatten() {
+        let login = match token
+            .map_err(|_| ThrongError::unavailable("The token source does not answer."))
+            .flatten()
+        {
             Ok(access_token) => Login { access_token, subject, ..stored.unwrap_or_default() },
             Err(ThrongError::LoggedOut) => return folder.erase().and(Err(ThrongError::LoggedOut)),
             Err(error) => stored.ok_or(error)?,

@@ -26,7 +26,7 @@ pub(crate) const DEVICE_HOLD: Duration = Duration::from_secs(2);
 /// Messages that a timeline loads at once, and that it keeps on disk.
 pub(crate) const TIMELINE_PAGE: usize = 50;
 
-/// Events in one request of a timeline, and the most requests that it makes for one page of messages.
+/// Events in one request of a timeline, and the most requests for one page of messages or of chats.
 pub(crate) const PAGE_EVENTS: u16 = 100;
 pub(crate) const PAGES_AT_ONCE: usize = 10;
 

@@ -11,7 +11,7 @@ use tokio::time::{Instant, sleep_until};
 
 use crate::error::{Result, ThrongError, id};
 use crate::handle::Handle;
-use crate::limits::{INBOX_LAG, LIST_REFRESH, LIST_ROWS_MAX, PREVIEW_CHARS};
+use crate::limits::{INBOX_LAG, LIST_REFRESH, LIST_ROWS_MAX, PAGES_AT_ONCE, PREVIEW_CHARS};
 use crate::people::Person;
 use crate::runtime::{Task, lock};
 use crate::session::Session;
@@ -138,6 +138,14 @@ struct Event {
     state: Option<String>,
 }
 
+/// A loaded part of the list.
+struct Rows {
+    page: Vec<ChatRow>,
+    /// The ids of the chats in this part that the user has left.
+    left: Vec<String>,
+    next: Option<String>,
+}
+
 struct Loader {
     session: Arc<Session>,
     state: watch::Sender<ChatListState>,
@@ -197,8 +205,11 @@ impl Loader {
         let failed =
             |error| self.state.send_modify(|state| (state.is_loading, state.error) = (false, Some(error)));
         let both = async { tokio::try_join!(self.page(cursor.as_deref()), self.requests()) };
-        let Some(((page, next), requests)) = self.session.attempt(both, failed).await else { return false };
+        let Some((Rows { page, left, next }, requests)) = self.session.attempt(both, failed).await else {
+            return false;
+        };
         let mut rows = self.state.borrow().rows.clone();
+        rows.retain(|row| !left.contains(&row.id));
         if cursor.is_some() {
             let older =
                 Vec::from_iter(page.into_iter().filter(|row| rows.iter().all(|known| known.id != row.id)));
@@ -225,15 +236,25 @@ impl Loader {
         true
     }
 
-    async fn page(&self, cursor: Option<&str>) -> Result<(Vec<ChatRow>, Option<String>)> {
-        let cursor = cursor.map(|cursor| format!("?cursor={cursor}")).unwrap_or_default();
-        let Page { channels, people, next } = self.session.get(&format!("/v1/inbox{cursor}")).await?;
-        let mut rows = Vec::new();
-        for item in channels.into_iter().filter(|item| !item.has_left) {
-            rows.push(self.row(item, &people).await?);
+    /// Skips pages that have only chats which the user has left.
+    async fn page(&self, cursor: Option<&str>) -> Result<Rows> {
+        let mut rows = Rows { page: Vec::new(), left: Vec::new(), next: cursor.map(String::from) };
+        for _ in 0..PAGES_AT_ONCE {
+            let cursor = rows.next.map(|cursor| format!("?cursor={cursor}")).unwrap_or_default();
+            let Page { channels, people, next } = self.session.get(&format!("/v1/inbox{cursor}")).await?;
+            rows.next = next;
+            for item in channels {
+                match item.has_left {
+                    true => rows.left.push(item.id),
+                    false => rows.page.push(self.row(item, &people).await?),
+                }
+            }
+            if !rows.page.is_empty() || rows.next.is_none() {
+                break;
+            }
         }
-        rows.sort_by_key(|row| std::cmp::Reverse(row.time_ms)); // the inbox has the order in which shards have reported
-        Ok((rows, next))
+        rows.page.sort_by_key(|row| std::cmp::Reverse(row.time_ms)); // the inbox has the order in which shards have reported
+        Ok(rows)
     }
 
     /// Loads the chats that await consent, which the inbox omits. A name is fetched only for a new chat, or a group with new events.

@@ -18,6 +18,9 @@ pub struct Person {
     pub display_name: String,
     /// The URL of a photo, which needs no token.
     pub photo: Option<String>,
+    /// Whether it is a bot or a webhook of an account. Show that, because a bot can have any display name.
+    #[serde(rename = "bot")]
+    pub is_bot: bool,
 }
 
 /// A member of a chat.

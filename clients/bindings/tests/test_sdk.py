@@ -8,7 +8,9 @@ import secrets
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import throng
@@ -56,6 +58,52 @@ class Tokens(throng.TokenSource):
     async def token(self):
         self.calls += 1
         return subprocess.check_output(self.words, text=True).strip()
+
+
+class SilentTokens(throng.TokenSource):
+    async def token(self):
+        await asyncio.Event().wait()
+
+
+class Node:
+    """A node for one test, which keeps its address across a restore."""
+
+    PROGRAM = json.loads(os.environ["THRONG_TOKEN"])[0]
+
+    def __init__(self, test, **settings):
+        self.folder = Path(test.enterContext(tempfile.TemporaryDirectory()))
+        self.environment = {**os.environ, **settings}
+        self.address = "127.0.0.1:0"
+        self.start("first")
+        test.addCleanup(self.kill)
+
+    def start(self, data):
+        ready = self.folder / f"{data}.json"
+        words = ["serve", "--data-dir", data, "--shards=1", "--ready-file", ready, "--listen", self.address]
+        words += ["--ops-listen=127.0.0.1:0", "--peer-listen=127.0.0.1:0"]
+        self.process = subprocess.Popen([self.PROGRAM, *words], cwd=self.folder, env=self.environment, stdout=subprocess.DEVNULL)
+        deadline = time.monotonic() + 60
+        while not ready.exists():
+            assert time.monotonic() < deadline, "the node does not start"
+            time.sleep(0.05)
+        self.address, self.ops = (json.loads(ready.read_text())[name] for name in ("websocket", "ops"))
+        self.url = f"http://{self.address}"
+
+    def kill(self):
+        self.process.kill()
+        self.process.wait()
+
+    def run(self, *words):
+        subprocess.run([self.PROGRAM, *words, "--secret=secret"], cwd=self.folder, check=True, stdout=subprocess.DEVNULL)
+
+    def back_up(self):
+        (self.folder / "secret").write_text(secrets.token_hex())
+        self.run("backup", "backup", "--ops", self.ops, "--data-dir=first")
+
+    def restore(self):
+        self.kill()
+        self.run("restore", "backup", "--keep-logins", "--data-dir=second")
+        self.start("second")
 
 
 class Sdk(unittest.IsolatedAsyncioTestCase):
@@ -227,7 +275,7 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
 
     async def test_a_backend_supplies_tokens_and_a_folder_serves_one_user(self):
         options, tokens = self.options(), Tokens("customer", seconds=4)
-        client = await throng.connect(options, tokens)
+        client = await throng.connect(options, "customer", tokens)
         chat = await client.open_direct(client.user())
         async with asyncio.timeout(60):
             while tokens.calls < 3:
@@ -237,12 +285,72 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
         await client.go_to_background()
         await chat.send("unsent")
         await client.shut_down()
-        other = await throng.connect(options, Tokens("another"))
+        with self.assertRaisesRegex(ThrongError.Invalid, "another user"):
+            await throng.connect(options, "another", SilentTokens())
+        other = await throng.connect(options, "customer", Tokens("another"))
         self.assertIn("another user", (await until(other.statuses(), lambda status: status.is_ended())).error.detail)
         await other.shut_down()
-        client = await throng.connect(options, Tokens("customer"))
+        client = await throng.connect(options, "customer", Tokens("customer"))
         await shown(client.chat(chat.id()), "unsent")
         await client.shut_down()
+
+    async def test_a_message_in_flight_during_a_restore_is_stored_once_and_lost_ones_do_not_look_unsent(self):
+        for restarts in (False, True):
+            node = Node(self)
+            options = self.options(node.url)
+            ada, ben = await self.person(options), await self.person(self.options(node.url))
+            chat = ada.chat((await ben.create_group("Notes", [ada.user()])).id())
+            await chat.send("same")
+            await shown(chat, "same")
+            node.back_up()
+            for text in ("lost", "lost too"):
+                await chat.send(text)
+            await shown(chat, "lost too")
+            # Slow mode keeps the second of the next two in flight.
+            await ben.request("PATCH", f"/v1/channels/{chat.id()}", json.dumps({"slow_mode_s": 3600}))
+            await chat.send("lost as well")
+            await shown(chat, "lost as well")
+            held = await chat.send("same")
+            await asyncio.sleep(1)
+            with self.assertRaisesRegex(ThrongError.Invalid, "on its way"):
+                await chat.discard(held)
+            if restarts:
+                await ada.shut_down()
+            node.restore()
+            if restarts:
+                ada = await throng.resume(options)
+                self.addAsyncCleanup(ada.shut_down)
+                chat = ada.chat(chat.id())
+            await chat.send("last")
+            state = await until(await chat.timeline(), lambda state: "last" in texts(state) and not state.unsent)
+            self.assertEqual(texts(state), ["same", "same", "last"])
+
+    async def test_a_full_quota_fails_its_message_and_later_ones_are_sent(self):
+        ada = await self.person(self.options(Node(self, THRONG_MEDIA__USER_MB_MAX="1").url))
+        chat = await ada.create_group("Notes", [])
+        large = Path(self.enterContext(tempfile.TemporaryDirectory()), "large.bin")
+        large.write_bytes(bytes(2_000_000))
+        sent = await chat.send_draft(Draft(files=[Attachment(path=str(large))]))
+        await chat.send("after")
+        state = await until(await chat.timeline(), lambda state: "after" in texts(state))
+        self.assertEqual([(it.id, it.failure.code) for it in state.unsent], [(sent, "limit")])
+
+    async def test_chats_that_the_user_has_left_neither_stay_in_a_long_list_nor_hide_the_others(self):
+        ada = await self.person(self.options(Node(self, THRONG_LIMITS__PER_PERSON="false").url))
+        ids = [(await ada.create_group(f"Order {number}", [])).id() for number in range(110)]
+        chats = await ada.chats()
+        await until(chats, lambda state: state.rows and state.rows[0].id == ids[-1])
+        for id in ids[55:]:
+            await ada.request("DELETE", f"/v1/channels/{id}")
+        await until(chats, lambda state: state.rows and all(row.id in ids[:55] for row in state.rows))
+
+    async def test_a_forked_process_gets_an_error(self):
+        await self.person()
+        if (child := os.fork()) == 0:
+            with ThreadPoolExecutor() as pool:
+                error = pool.submit(asyncio.run, throng.resume(self.options())).exception(60)
+                os._exit(0 if "spawn" in str(error) else 1)
+        self.assertEqual(os.waitpid(child, 0)[1], 0)
 
     async def test_each_usual_mistake_is_a_typed_error_with_cause_and_remedy(self):
         options, used = self.options(), self.options()
@@ -264,7 +372,7 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
             (lambda: throng.log_in(self.options(), ada.name, "wrong password"), "Refused", "password is wrong", "Check both"),
             (lambda: throng.sign_up(self.options(), "someone", "short"), "Refused", "A password has", "8 to 256 characters"),
             (lambda: throng.log_in(used, ada.name, PASSWORD), "Invalid", "has a login", "Resume it"),
-            (lambda: throng.connect(used, Tokens("customer")), "Invalid", "an account", "Call resume"),
+            (lambda: throng.connect(used, "customer", Tokens("customer")), "Invalid", "an account", "Call resume"),
             (lambda: throng.resume(options), "Storage", "in use", "close that one first"),
             (lambda: throng.with_login(self.options(), "eyJ"), "Invalid", "no login", "whole answer"),
             (lambda: ada.open_direct(ben.name), "Invalid", "not an id", "not a name"),

@@ -94,7 +94,7 @@ impl Api {
         let asked = self.http.ask_with(method, path, self.token.as_bytes(), body, API_BYTES_MAX);
         let response = tokio::time::timeout(API_TIME_MAX, asked).await.map_err(io::Error::from)??;
         let body = match response.status {
-            204 => Ok(Value::Null),
+            202 | 204 if response.body.is_empty() => Ok(Value::Null),
             _ => serde_json::from_slice(&response.body),
         };
         if !(200..300).contains(&response.status) {

@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use throng_wire::attributes::File;
 use throng_wire::limits::FILES_MAX;
 use throng_wire::{
-    Action, Attributes, Cause, ChannelId, Content, EventKind, MemberNo, Reaction, Seq, varint,
+    Action, Attributes, Cause, ChannelId, Content, EventKind, MemberNo, Reaction, Seq, ServerTs, varint,
 };
 use tokio::sync::watch;
 
@@ -91,14 +91,32 @@ pub(crate) struct Entry {
     thread: Option<u64>,
     mentions: Vec<u32>,
     files: Vec<Copy>,
-    /// Set once the server may have received the entry. Any event of this device after this number belongs to the entry.
-    after: Option<u64>,
+    /// Set once the server may have received the entry. Any event of this device after this one belongs to the entry.
+    after: Option<Head>,
     failure: Option<ThrongError>,
     #[serde(skip)]
     progress: f64,
     /// The number of its event, once the server has stored it. From then on, the entry exists only in memory.
     #[serde(skip)]
     seq: Option<u64>,
+}
+
+/// The newest event of a chat at some moment.
+#[derive(Clone, Copy, Serialize, Deserialize)]
+struct Head {
+    seq: u64,
+    /// Unix milliseconds, if the user can read the event.
+    ts: Option<u64>,
+}
+
+impl Head {
+    fn at(seq: Seq, ts: ServerTs) -> Self {
+        Self { seq: seq.0, ts: Some(ts.0) }
+    }
+
+    fn is_older_than(self, ts: u64) -> bool {
+        self.ts.is_some_and(|own| own < ts)
+    }
 }
 
 #[derive(Clone, Serialize, Deserialize)]
@@ -208,7 +226,21 @@ impl Outbox {
         let entries = watch::Sender::new(entries);
         let outbox =
             Arc::new(Self { session, entries, senders: Mutex::default(), entrance: Default::default() });
+        outbox.session.spawn(Arc::clone(&outbox).forget_sent())?;
         channels.into_iter().try_for_each(|channel| outbox.send_in(channel)).map(|()| outbox)
+    }
+
+    /// Drops the entries that were stored before each new connection. If the server was restored, their events never arrive.
+    async fn forget_sent(self: Arc<Self>) -> Result<()> {
+        let mut statuses = self.session.status.subscribe();
+        while statuses.changed().await.is_ok() {
+            if self.session.is_online() {
+                self.entries.send_if_modified(|entries| {
+                    entries.extract_if(.., |entry| entry.seq.is_some()).count() > 0
+                });
+            }
+        }
+        Ok(())
     }
 
     /// Waits until every message is stored or has failed.
@@ -308,7 +340,7 @@ impl Outbox {
     pub(crate) fn unsent(&self, channel: ChannelId, head: u64, own: u64) -> Vec<Unsent> {
         let channel = channel.to_string();
         let has_arrived = |entry: &Entry| {
-            entry.after.is_some_and(|after| own > after) || entry.seq.is_some_and(|seq| head >= seq)
+            entry.after.is_some_and(|after| own > after.seq) || entry.seq.is_some_and(|seq| head >= seq)
         };
         let shown = |entry: &Entry| Unsent {
             id: entry.id,

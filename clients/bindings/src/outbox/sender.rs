@@ -6,16 +6,17 @@
 //!
 //! The app may be killed at any point. If the next run finds the note, the outbox of `throng-client` may hold the message, or the
 //! server may. So the sender waits until that outbox is empty for the chat, and looks for an event of this device after the noted
-//! head. It sends the entry again only if it finds no such event.
+//! head. It sends the entry again only if it finds no such event. A restore of the server makes numbers repeat, so the note also has
+//! the time of the head.
 
 use std::sync::Arc;
 
 use throng_client::files::{File, Treatment, Upload};
 use throng_client::{Cursor, Error};
 use throng_wire::frame::Freshness;
-use throng_wire::{ChannelId, Code, Seq};
+use throng_wire::{ChannelId, Code, Event, Seq};
 
-use super::{Entry, Outbox};
+use super::{Entry, Head, Outbox};
 use crate::error::{Result, ThrongError};
 use crate::limits::{ANSWER_POLL, DEVICE_HOLD, PAGE_EVENTS, RETRY_AFTER};
 use crate::runtime::lock;
@@ -38,7 +39,7 @@ struct Sender {
     outbox: Arc<Outbox>,
     channel: ChannelId,
     /// An event at or after the last send of this device, if one is known.
-    head: Option<Seq>,
+    head: Option<Head>,
 }
 
 impl Sender {
@@ -50,7 +51,7 @@ impl Sender {
             let session = &self.session;
             match result {
                 _ if self.outbox.get(entry.id).is_err() => {} // it was discarded
-                Ok(seq) => self.outbox.remove(&entry, Some(seq))?,
+                Ok(head) => self.outbox.remove(&entry, Some(Seq(head.seq)))?,
                 Err(error) if error.has_code(Code::UNCHANGED) => self.outbox.remove(&entry, None)?,
                 Err(error) if error.is_temporary() || error.has_code(Code::UNKNOWN_OUTCOME) => {
                     let mut occasions = session.occasions.subscribe();
@@ -79,11 +80,11 @@ impl Sender {
         waiting.min_by_key(|entry| (entry.after.is_none(), entry.id)).cloned()
     }
 
-    async fn send(&self, entry: &Entry) -> Result<Seq> {
+    async fn send(&self, entry: &Entry) -> Result<Head> {
         let Self { session, channel, .. } = self;
         if let Some(after) = entry.after {
-            if let Some(seq) = self.find(Seq(after)).await? {
-                return Ok(seq);
+            if let Some(event) = self.find(after).await? {
+                return Ok(Head::at(event.seq, event.ts));
             }
             self.outbox.update(entry.id, |entry| entry.after = None)?;
         }
@@ -97,11 +98,15 @@ impl Sender {
         let content = entry.content(&files)?;
         let head = match self.head {
             Some(head) => head,
-            None => session.head(*channel).await?,
+            None => {
+                let seq = session.head(*channel).await?;
+                Head { seq: seq.0, ts: self.time_of(seq).await? }
+            }
         };
-        self.outbox.update(entry.id, |entry| entry.after = Some(head.0))?;
+        self.outbox.update(entry.id, |entry| entry.after = Some(head))?;
         if !channel.is_encrypted() {
-            return Ok(session.client.publish(*channel, content).await?.seq);
+            let ack = session.client.publish(*channel, content).await?;
+            return Ok(Head::at(ack.seq, ack.ts));
         }
         let encryption = session.encryption().await?;
         let mut device = encryption.device().await;
@@ -115,7 +120,7 @@ impl Sender {
             }
         };
         tokio::select! {
-            sent = device.send(*channel, content) => Ok(sent?.0),
+            sent = device.send(*channel, content) => Ok(sent.map(|(seq, ts)| Head::at(seq, ts))?),
             held = is_held => held,
         }
     }
@@ -125,14 +130,36 @@ impl Sender {
         Ok(self.session.store.unsent().await?.iter().any(|send| send.channel == self.channel))
     }
 
+    /// Returns the time of an event, unless the user cannot read it.
+    async fn time_of(&self, seq: Seq) -> Result<Option<u64>> {
+        let Some(before) = seq.0.checked_sub(1) else { return Ok(None) };
+        match self
+            .session
+            .client
+            .fetch(self.channel, Cursor::after(Seq(before)), 1, Freshness::AtLeast(seq))
+            .await
+        {
+            Err(Error::Reset { floor, .. }) if floor > seq => Ok(None),
+            page => Ok(page?.events.first().filter(|event| event.seq == seq).map(|event| event.ts.0)),
+        }
+    }
+
     /// Finds the event of a send whose outcome is unknown.
-    async fn find(&self, mut after: Seq) -> Result<Option<Seq>> {
+    async fn find(&self, noted: Head) -> Result<Option<Event>> {
         let Self { session, channel, .. } = self;
         while self.is_in_client().await? {
             tokio::time::sleep(ANSWER_POLL).await;
             session.online().await;
         }
         let head = session.head(*channel).await?;
+        let mut after = head.min(Seq(noted.seq));
+        // Only after a restore can an event with such a number be newer than the note.
+        while self.time_of(after).await?.is_some_and(|ts| noted.is_older_than(ts)) {
+            after = Seq(after.0.saturating_sub(PAGE_EVENTS.into()));
+        }
+        let is_entry = |event: &&Event| {
+            session.has_sent(event) && (event.seq.0 > noted.seq || noted.is_older_than(event.ts.0))
+        };
         while after < head {
             let page = session
                 .client
@@ -145,8 +172,8 @@ impl Sender {
                 }
                 page => page?.events,
             };
-            if let Some(event) = events.iter().find(|event| session.has_sent(event)) {
-                return Ok(Some(event.seq));
+            if let Some(event) = events.iter().find(is_entry) {
+                return Ok(Some(event.clone()));
             }
             after = events.last().map_or(head, |last| last.seq.max(after.next()));
         }
