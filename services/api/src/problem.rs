@@ -108,6 +108,10 @@ impl Problem {
         Self { limit: Some(limit), ..Self::too_often(&format!("requests for the limit {limit}"), wait) }
     }
 
+    pub(crate) fn not_a_cursor(code: Code) -> Self {
+        Self::new(code, "The cursor is not the `next` of a page.")
+    }
+
     pub(crate) fn name_is_taken() -> Self {
         Self::new(Code::CONFLICT, "This name is taken. Choose another one.")
     }

@@ -35,16 +35,16 @@ use crate::random::{random, random_hex};
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewAccount {
     /// 3 to 32 letters, digits, hyphens, underscores and single dots, which do not end it. Upper and lower case are the same.
-    #[schema(example = "bob")]
+    #[schema(format = "account-name", example = "bob")]
     name: String,
     /// 8 to 256 characters. Common passwords are refused.
-    #[schema(example = "correct horse battery staple")]
+    #[schema(format = "new-password", example = "correct horse battery staple")]
     password: String,
     /// 1 to 64 visible characters. The name by default.
-    #[schema(example = "Bob Smith")]
+    #[schema(format = "display-name", example = "Bob Smith")]
     display_name: Option<String>,
     /// What you call this device, 1 to 64 visible characters.
-    #[schema(example = "Bob's laptop")]
+    #[schema(format = "display-name", example = "Bob's laptop")]
     device_name: Option<String>,
     /// The last part of an invitation to the server, or of a group's link that `admits`.
     invitation: Option<String>,
@@ -61,7 +61,7 @@ pub(crate) struct Credentials {
     #[schema(example = "correct horse battery staple")]
     password: String,
     /// What you call this device, 1 to 64 visible characters.
-    #[schema(example = "Bob's laptop")]
+    #[schema(format = "display-name", example = "Bob's laptop")]
     device_name: Option<String>,
     /// After the error `otp_required`: the code of your authenticator app, or a recovery code.
     otp: Option<String>,
@@ -76,7 +76,7 @@ pub(crate) struct Refresh {
     refresh_token: String,
     /// 16 to 64 random characters. Store them before you send the request, and send the same ones until you get an
     /// answer. Without them, a lost answer ends the login.
-    #[schema(example = "5f0c1b7e9a3d4c2e8b6a0d1f7e3c9b4a")]
+    #[schema(format = "refresh-id", example = "5f0c1b7e9a3d4c2e8b6a0d1f7e3c9b4a")]
     request_id: Option<String>,
 }
 
@@ -222,6 +222,7 @@ pub(crate) struct PasswordChange {
     /// The present password.
     password: String,
     /// 8 to 256 characters. Common passwords are refused.
+    #[schema(format = "new-password")]
     new_password: String,
     /// Also end the keys of your bots, and your incoming webhooks. Choose this if someone else may have known the old password.
     #[serde(default)]
@@ -279,10 +280,12 @@ pub(crate) struct PasswordReset {
     /// The last part of the link.
     code: String,
     /// 8 to 256 characters. Common passwords are refused.
+    #[schema(format = "new-password")]
     password: String,
     /// Also end the keys of your bots, and your incoming webhooks. Choose this if someone else may have known the old password.
     #[serde(default)]
     end_programs: bool,
+    #[schema(format = "display-name")]
     device_name: Option<String>,
     /// After the error `otp_required`: the code of your authenticator app, or a recovery code.
     otp: Option<String>,

@@ -97,6 +97,7 @@ pub(crate) struct OidcReturn {
     /// The code of an invitation, which is used only if the person has no account yet. Or that of a link with which an
     /// existing account moves to the provider.
     invitation: Option<String>,
+    #[schema(format = "display-name")]
     device_name: Option<String>,
 }
 

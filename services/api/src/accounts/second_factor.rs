@@ -27,6 +27,7 @@ use crate::random::random_hex;
 #[serde(deny_unknown_fields)]
 pub(crate) struct OtpSetup {
     /// 20 to 64 random bytes in base32, which the client has drawn and the person has put into an authenticator app.
+    #[schema(format = "otp-secret")]
     secret: String,
     /// The code that the app shows for it.
     #[schema(example = "123456")]

@@ -33,7 +33,7 @@ pub(super) struct Grants {
 #[serde(deny_unknown_fields)]
 pub(super) struct GrantChange {
     /// The name of an account, the id of a user, `sub:SUBJECT`, or `service:NAME` for a backend.
-    #[schema(example = "tides")]
+    #[schema(format = "grantee", example = "tides")]
     to: String,
     /// 0 by default. Only the operator can name another.
     #[serde(default)]

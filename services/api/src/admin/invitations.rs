@@ -19,10 +19,13 @@ use crate::problem::Problem;
 #[serde(deny_unknown_fields)]
 pub(super) struct NewServerInvitation {
     /// Tells admins what it is for; 1 to 64 characters.
+    #[schema(format = "display-name")]
     note: Option<String>,
     /// How many people can use it, up to 10,000. One by default.
+    #[schema(format = "link-uses")]
     uses: Option<u32>,
     /// Seconds until it expires, up to a year. A week by default.
+    #[schema(format = "link-life")]
     expires_in: Option<u32>,
     /// The role that they get.
     #[serde(default)]

@@ -177,6 +177,7 @@ impl Staff {
 #[into_params(parameter_in = Query)]
 struct Position {
     /// The `next` of the previous page.
+    #[param(format = "ascii")]
     cursor: Option<String>,
 }
 

@@ -89,6 +89,7 @@ pub(super) struct ManagedPeople {
 #[into_params(parameter_in = Query)]
 pub(super) struct Wanted {
     /// The `next` of the previous page.
+    #[param(format = "ascii")]
     cursor: Option<String>,
     /// Only those whose name begins so, and those that `/v1/users` finds.
     q: Option<String>,
@@ -153,6 +154,7 @@ pub(super) struct PersonChange {
     /// Only admins change it.
     role: Option<ServerRole>,
     /// Only admins change it. Logins go on, and the old name is kept from others.
+    #[schema(format = "account-name")]
     name: Option<String>,
     /// Only the operator can remove a second factor. Otherwise, an admin could take over any account with a reset link.
     #[serde(default)]

@@ -42,15 +42,19 @@ enum ReportReason {
 #[serde(deny_unknown_fields)]
 pub(super) struct NewReport {
     /// Id of the person.
+    #[schema(format = "id")]
     user: String,
     reason: ReportReason,
     /// Up to 500 characters.
     #[serde(default)]
+    #[schema(format = "comment")]
     comment: String,
     /// The channel of `messages`.
+    #[schema(format = "id")]
     channel: Option<String>,
     /// The numbers of up to 10 messages of that person. Moderators see these and no others.
     #[serde(default)]
+    #[schema(max_items = 10)]
     messages: BTreeSet<u64>,
 }
 

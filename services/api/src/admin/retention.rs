@@ -48,8 +48,10 @@ pub(super) struct RetentionChange {
     #[serde(default)]
     tenant: u32,
     /// Leave it out for all channels of the tenant.
+    #[schema(format = "id-but-zero", example = "00112233445566778899aabbccddeeff")]
     channel: Option<String>,
     /// Seconds, at least 1. Leave it out to remove the rule.
+    #[schema(minimum = 1)]
     max_age: Option<u32>,
     /// Your own.
     #[serde(default)]
@@ -71,7 +73,7 @@ pub(super) async fn list_retention_rules(
     let (tenant, channel) = cursor
         .filter(|it| !it.is_empty())
         .map_or(Some((ACCOUNTS_TENANT, ChannelId::NIL)), parse)
-        .ok_or_else(|| Problem::new(Code::PROTOCOL, "`cursor` is not the `next` of a page."))?;
+        .ok_or_else(|| Problem::not_a_cursor(Code::PROTOCOL))?;
     let mut rules = admin.app.store().await?.rules(tenant, channel).await?;
     rules.retain(|rule| admin.login.is_none() || rule.tenant == ACCOUNTS_TENANT);
     let next = surplus(&mut rules).map(|rule| format!("{}.{}", rule.tenant.0, rule.channel));

@@ -43,7 +43,7 @@ pub(crate) struct Flags {
 pub(crate) struct Changes {
     notify: Option<Notify>,
     /// Unix milliseconds. 0 ends the mute.
-    #[schema(example = 1_790_000_000_000_u64)]
+    #[schema(format = "unix-ms", example = 1_790_000_000_000_u64)]
     muted_until: Option<u64>,
     archived: Option<bool>,
     marked_unread: Option<bool>,

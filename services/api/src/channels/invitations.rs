@@ -30,6 +30,7 @@ use crate::problem::Problem;
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewInvitation {
     /// Seconds until it expires, up to a year. A week by default.
+    #[schema(format = "link-life")]
     expires_in: Option<u32>,
     /// Your own. With it, the link lasts until you change your password. Without it, the link ends with this login.
     password: Option<String>,

@@ -48,6 +48,7 @@ pub(crate) struct Range {
     /// Return this event, with those before and after it.
     around: Option<u64>,
     /// Return the events from this time on, Unix milliseconds.
+    #[param(format = "unix-ms")]
     since: Option<u64>,
     /// The most that a page has. 50 by default.
     #[param(minimum = 1, maximum = 200)]

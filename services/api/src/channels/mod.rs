@@ -65,7 +65,7 @@ pub(crate) enum NewChannel {
     #[schema(title = "NewDirect")]
     Direct {
         /// Id of the other user, or `sub:SUBJECT`.
-        #[schema(example = "00112233445566778899aabbccddeeff")]
+        #[schema(format = "user", example = "00112233445566778899aabbccddeeff")]
         peer: String,
     },
     /// A channel whose members add other users.
@@ -73,6 +73,7 @@ pub(crate) enum NewChannel {
     Group {
         /// Ids of up to 200 members besides you, or `sub:SUBJECT`.
         #[serde(default)]
+        #[schema(format = "user", max_items = 200)]
         members: Vec<String>,
     },
     /// A channel that anyone who knows its id may join.
@@ -80,6 +81,7 @@ pub(crate) enum NewChannel {
     Open {
         /// Ids of up to 200 members besides you, or `sub:SUBJECT`.
         #[serde(default)]
+        #[schema(format = "user", max_items = 200)]
         members: Vec<String>,
     },
 }

@@ -63,7 +63,7 @@ pub(crate) enum MemberChange {
 #[serde(deny_unknown_fields)]
 pub(crate) struct Ban {
     /// When the ban ends, Unix milliseconds. If it is missing, the ban does not end.
-    #[schema(example = 1_790_000_000_000_u64)]
+    #[schema(format = "unix-ms", example = 1_790_000_000_000_u64)]
     until: Option<u64>,
 }
 

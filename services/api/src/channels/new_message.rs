@@ -23,19 +23,24 @@ pub(crate) struct NewMessage {
     #[schema(example = "See you at six")]
     text: Option<String>,
     /// Content that is not a text, in base64.
+    #[schema(format = "base64")]
     data: Option<String>,
     /// The event that the message answers.
+    #[schema(minimum = 1)]
     reply_to: Option<u64>,
     /// The first message of the thread that the message belongs to.
+    #[schema(minimum = 1)]
     thread: Option<u64>,
     /// Whether a reply in a thread is also a message of the chat, which counts as unread for everyone.
     #[serde(default)]
     also_in_chat: bool,
     /// Up to 50 members that the message mentions, by their numbers in the channel. 0 mentions everyone.
     #[serde(default)]
+    #[schema(max_items = 50)]
     mentions: Vec<u32>,
     /// Up to 10 files that you have uploaded to this channel and not sent yet.
     #[serde(default)]
+    #[schema(max_items = 10)]
     files: Vec<File>,
     /// Whether the message causes no push notification.
     #[serde(default)]
@@ -119,9 +124,11 @@ pub(crate) struct NewBody {
     #[schema(example = "See you at seven")]
     text: Option<String>,
     /// Content that is not a text, in base64.
+    #[schema(format = "base64")]
     data: Option<String>,
-    /// Members to add to its mentions, by their numbers. It can have 50 in all.
+    /// Members to add to its mentions, by their numbers. It can have 50 in all. An edit cannot mention everyone.
     #[serde(default)]
+    #[schema(minimum = 1, max_items = 50)]
     mentions: Vec<u32>,
 }
 

@@ -17,28 +17,35 @@ use crate::problem::Problem;
 pub(crate) struct Settings {
     /// The name that members see, up to 128 bytes. Empty if the channel has none.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(example = "Book club")]
+    #[schema(format = "channel-name", example = "Book club")]
     name: Option<String>,
     /// The subject of the channel, up to 512 bytes. It may have several lines.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = "topic")]
     topic: Option<String>,
     /// Identifies a picture, up to 128 bytes. `blob:ID` is a photo; apps define other forms.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = "avatar")]
     avatar: Option<String>,
     /// The lowest role that may send messages: `member`, `admin` or `owner`.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<LowestRole>)]
     post: Option<RoleName>,
     /// The lowest role that may add people.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<LowestRole>)]
     add: Option<RoleName>,
     /// The lowest role that may mention everyone.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<LowestRole>)]
     mention_all: Option<RoleName>,
     /// The lowest role that may change name, topic and avatar.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<LowestRole>)]
     rename: Option<RoleName>,
     /// Seconds between two messages of a member, up to 86,400. 0 for no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = "slow-mode")]
     slow_mode_s: Option<u32>,
     /// Whether people who join can read only the events from their joining on. It does not affect present members.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -46,6 +53,16 @@ pub(crate) struct Settings {
     /// Whether an open channel is in the directory.
     #[serde(skip_serializing_if = "Option::is_none")]
     listed: Option<bool>,
+}
+
+/// The lowest role that has a right. Readers have none.
+#[derive(ToSchema)]
+#[schema(rename_all = "lowercase")]
+#[expect(dead_code, reason = "it describes the roles that `Setting::read_all` accepts")]
+enum LowestRole {
+    Member,
+    Admin,
+    Owner,
 }
 
 impl Settings {

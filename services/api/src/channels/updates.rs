@@ -56,6 +56,7 @@ pub(crate) struct Range {
     #[serde(default)]
     wait: u64,
     /// Makes you appear online. The answer has the presence of these users: up to 200 ids, with commas.
+    #[param(format = "ids-to-watch")]
     presence: Option<String>,
 }
 

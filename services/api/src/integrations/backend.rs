@@ -21,14 +21,14 @@ use crate::problem::Problem;
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewToken {
     /// Your permanent id of the user, 1 to 128 bytes. It may have `sub:` in front, as elsewhere.
-    #[schema(example = "customer-17")]
+    #[schema(format = "subject", example = "customer-17")]
     subject: String,
     /// 16 hexadecimal digits, which each installation of your app draws once.
-    #[schema(pattern = "^[0-9a-f]{16}$", example = "00112233aabbccdd")]
+    #[schema(format = "device-id", example = "00112233aabbccdd")]
     device: String,
     /// When the user has last proved to you who they are, Unix milliseconds. It becomes the claim `auth_time`, which must be
     /// recent for `POST /v1/me/key-permit`.
-    #[schema(example = 1_790_000_000_000_u64)]
+    #[schema(format = "unix-ms", example = 1_790_000_000_000_u64)]
     authenticated: Option<u64>,
     /// Whether the user may create chats, add people and make invitation links. On a public server, it is false by default.
     may_add: Option<bool>,
@@ -128,7 +128,7 @@ pub(crate) async fn list_tenant_channels(
     Query(Position { cursor }): Query<Position>,
 ) -> Result<Json<ChannelIds>, Problem> {
     let open = |cursor: String| Scan::parse(str::from_utf8(&app.integrations.cursors.open(&cursor)?).ok()?);
-    let malformed = || Problem::new(Code::PROTOCOL, "The cursor is not the `next` of a page.");
+    let malformed = || Problem::not_a_cursor(Code::PROTOCOL);
     let mut scan = Some(cursor.map_or(Some(Scan::default()), open).ok_or_else(malformed)?);
     let epoch = app.host.epoch();
     let mut channels = Vec::new();

@@ -57,9 +57,9 @@ impl Scope {
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewBot {
     /// As the name of any account.
-    #[schema(example = "tides")]
+    #[schema(format = "account-name", example = "tides")]
     name: String,
-    #[schema(example = "Tide Watch")]
+    #[schema(format = "display-name", example = "Tide Watch")]
     display_name: Option<String>,
 }
 
@@ -67,6 +67,7 @@ pub(crate) struct NewBot {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewKey {
+    #[schema(min_items = 1)]
     scopes: Vec<Scope>,
     /// Seconds until it expires. By default, it lasts until it is revoked.
     #[schema(value_type = Option<u32>, minimum = 1)]

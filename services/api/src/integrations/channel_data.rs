@@ -26,7 +26,7 @@ const OWN_ID: &str = "";
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewChannelRecord {
     /// Your id of it, which no other channel of your tenant has. 1 to 256 bytes.
-    #[schema(example = "order-1042")]
+    #[schema(format = "record-value", example = "order-1042")]
     own_id: Option<String>,
     /// Up to 16 texts of 1 to 256 bytes. Their names have up to 64 letters, digits, dots, dashes and underscores.
     #[serde(default)]
@@ -64,11 +64,13 @@ pub(crate) struct ChannelRecords {
 #[into_params(parameter_in = Query)]
 pub(crate) struct Wanted {
     /// The name of a value in `data`. Without it, `value` is an `own_id`.
+    #[param(format = "record-name")]
     name: Option<String>,
     /// The value to find. It must match exactly.
+    #[param(format = "record-value")]
     value: String,
     /// The `next` of the previous page.
-    #[param(pattern = "^[0-9a-f]{32}$")]
+    #[param(format = "id")]
     cursor: Option<String>,
 }
 

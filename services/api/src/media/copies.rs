@@ -21,7 +21,7 @@ use crate::problem::Problem;
 #[serde(deny_unknown_fields)]
 pub(crate) struct Original {
     /// Id of its channel.
-    #[schema(example = "00112233445566778899aabbccddeeff")]
+    #[schema(format = "id", example = "00112233445566778899aabbccddeeff")]
     channel: String,
     /// Its number.
     seq: u64,

@@ -14,7 +14,7 @@ use crate::problem::Problem;
 #[serde(deny_unknown_fields)]
 #[schema(as = MessageFile)]
 pub(crate) struct File {
-    #[schema(example = "00112233445566778899aabbccddeeff")]
+    #[schema(format = "id", example = "00112233445566778899aabbccddeeff")]
     id: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "beach.jpg")]
@@ -32,11 +32,13 @@ pub(crate) struct File {
     height: Option<u64>,
     /// A ThumbHash in base64. Only photos have one, and they also have a thumbnail.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = "base64")]
     placeholder: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     duration_ms: Option<u64>,
     /// The loudness over time in base64, one byte for each bar.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = "base64")]
     waveform: Option<String>,
     /// True if this picture stands for the video before it.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -97,8 +97,8 @@ async fn show_upload_options() -> impl IntoResponse {
     (status = 413, description = "The file is too large.", body = Problem),
 ), params(
     Version,
-    ("Upload-Length" = u64, Header, description = "The size of the file in bytes."),
-    ("Upload-Metadata" = Option<String>, Header,
+    ("Upload-Length" = u64, Header, minimum = 1, description = "The size of the file in bytes."),
+    ("Upload-Metadata" = Option<String>, Header, format = "upload-metadata",
      description = "`filename` and its value in base64, and `as_file`, with a comma between them."),
 ))]
 async fn create_upload(

@@ -22,10 +22,10 @@ use crate::problem::Problem;
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewProfile {
     /// 1 to 64 visible characters.
-    #[schema(example = "Bob Smith")]
+    #[schema(format = "display-name", example = "Bob Smith")]
     display_name: String,
     /// The URL of a picture that you host. Throng does not fetch it.
-    #[schema(example = "https://shop.example/faces/17.jpg")]
+    #[schema(format = "photo-url", example = "https://shop.example/faces/17.jpg")]
     photo: Option<String>,
 }
 

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use axum::extract::State;
 use serde::{Deserialize, Serialize};
 use throng_api_core::Name;
+use throng_wire::Code;
 use utoipa::ToSchema;
 
 use super::Profile;
@@ -44,7 +45,8 @@ pub(crate) async fn list_colleagues(
     Query(Position { cursor }): Query<Position>,
 ) -> Result<Json<Colleagues>, Problem> {
     let user = app.person(bearer).await?.user;
-    let after = cursor.as_deref().filter(|it| !it.is_empty()).map(Name::parse).transpose()?;
+    let after = cursor.as_deref().filter(|it| !it.is_empty()).map(Name::parse).transpose();
+    let after = after.map_err(|_| Problem::not_a_cursor(Code::LIMIT))?;
     if !app.is_colleague(user).await? {
         return Ok(Json(Colleagues::default()));
     }

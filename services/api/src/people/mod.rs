@@ -108,11 +108,13 @@ impl From<Listed> for Profile {
 #[serde(deny_unknown_fields)]
 pub(crate) struct ProfileChange {
     /// Only once, for an account that the OpenID provider's first login has made. Later, an admin can change it.
+    #[schema(format = "account-name")]
     name: Option<String>,
     /// 1 to 64 visible characters.
-    #[schema(example = "Bob Smith")]
+    #[schema(format = "display-name", example = "Bob Smith")]
     display_name: Option<String>,
     /// Up to 64 visible characters. An empty text removes it.
+    #[schema(format = "status")]
     status: Option<String>,
     /// Whether others find you by a part of a name. Otherwise they need your exact name.
     findable: Option<bool>,
@@ -132,6 +134,7 @@ pub(crate) struct Wanted {
     /// The exact name of one user.
     name: Option<String>,
     /// Up to 100 ids, separated by commas.
+    #[param(format = "ids-to-find")]
     ids: Option<String>,
     /// A part of a name or display name. You get the best 20.
     q: Option<String>,

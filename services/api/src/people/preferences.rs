@@ -33,7 +33,7 @@ const APP: &str = "app.";
 #[serde(deny_unknown_fields)]
 pub(crate) struct WorkingHours {
     /// 1 is Monday, and 7 is Sunday. An empty list removes the hours.
-    #[schema(value_type = Vec<u32>, example = json!([1, 2, 3, 4, 5]))]
+    #[schema(format = "weekday", value_type = Vec<u32>, example = json!([1, 2, 3, 4, 5]))]
     days: BTreeSet<u8>,
     /// Minutes after midnight.
     #[schema(maximum = 1439, example = 540)]
@@ -87,6 +87,7 @@ pub(crate) struct UserSettingsChange {
     read_receipts: Option<bool>,
     /// Unix milliseconds. 0 means off, and 2^53 - 1 means until you switch it off.
     #[serde(default)]
+    #[schema(format = "unix-ms")]
     quiet_until: Option<u64>,
     working_hours: Option<WorkingHours>,
     /// New values by name. `null` removes a setting.

@@ -37,6 +37,7 @@ pub(crate) struct Presence {
 #[serde(deny_unknown_fields)]
 pub(crate) struct PresenceQuery {
     /// Ids of up to 1,000 members of the channel.
+    #[schema(format = "id", max_items = 1000)]
     users: Vec<String>,
 }
 

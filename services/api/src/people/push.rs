@@ -31,7 +31,7 @@ pub(crate) struct PushKey {
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewSubscription {
     /// URL of the browser's push service.
-    #[schema(example = "https://push.example/send/abc")]
+    #[schema(format = "push-endpoint", example = "https://push.example/send/abc")]
     endpoint: Option<String>,
     keys: Option<BrowserKeys>,
     /// Browsers add it. It is ignored.
@@ -42,6 +42,7 @@ pub(crate) struct NewSubscription {
     /// The name that the operator has given to your app for APNs or FCM.
     app: Option<String>,
     /// The device's token from APNs, in hexadecimal, or from FCM. Without `app`, the operator's webhook gets it.
+    #[schema(format = "push-token")]
     token: Option<String>,
 }
 
@@ -50,8 +51,10 @@ pub(crate) struct NewSubscription {
 #[serde(deny_unknown_fields)]
 pub(crate) struct BrowserKeys {
     /// Public key, base64url.
+    #[schema(format = "push-key")]
     p256dh: String,
     /// Authentication secret, base64url.
+    #[schema(format = "push-secret")]
     auth: String,
 }
 

@@ -11,6 +11,7 @@ use throng_wire::code::CODES;
 use throng_wire::kinds::KINDS;
 use utoipa::OpenApi;
 
+use super::forms;
 use super::prices::price_of;
 use super::routes::documented;
 use crate::integrations::webhooks::Delivery;
@@ -28,36 +29,35 @@ use crate::media::downloads;
 )]
 pub(crate) struct Document;
 
-/// The form of the ids of channels, users and files.
-const ID: &str = "^[0-9a-f]{32}$";
-const DEVICE: &str = "^[0-9a-f]{16}$";
-
-/// The variable parts of all paths, with their meanings and forms. An empty form is any text.
+/// The variable parts of all paths, with their meanings and [forms](forms). Each is named by the end of the path up to it, and the
+/// first row that fits applies.
 const PATH_PARAMETERS: &[(&str, &str, &str)] = &[
-    ("bot", "Name or id of the bot.", ""),
-    ("channel", "Id of the channel.", ID),
-    ("code", "The secret part of the link.", ""),
-    ("device", "Id of the device.", DEVICE),
-    ("emoji", "One emoji, such as 👍.", ""),
-    ("file", "Id of the file.", ID),
-    ("grant", "The secret part of the URL.", ""),
-    ("hook", "The `id` of the webhook.", ID),
-    ("id", "The `id` of an event.", "^[0-9a-f]{60}$"),
-    ("invitation", "The `id` of the invitation.", ""),
-    ("key", "The `id` of a bot's key, or the secret part of a webhook's path.", ""),
-    ("name", "Your name for the webhook.", "^[A-Za-z0-9._-]{1,64}$"),
-    ("owner", "Id of the person or the group.", ID),
-    ("person", "Id or name of the account.", ""),
-    ("photo", "Id of the photo.", ID),
-    ("report", "The `id` of the report.", ""),
-    ("seq", "Number of the message. For a thread, it is that of the first one.", ""),
-    ("upload", "The last part of the upload's `Location`.", ""),
-    (
-        "user",
-        "Id of the user, or `sub:SUBJECT`. Among members and bans, `me` is you.",
-        "^([0-9a-f]{32}|me|sub:.+)$",
-    ),
+    ("{bot}", "Name or id of the bot.", "text"),
+    ("{channel}", "Id of the channel.", "id"),
+    ("{code}", "The secret part of the link.", "text"),
+    ("{device}", "Id of the device.", "device-id"),
+    ("{emoji}", "One emoji, such as 👍.", "emoji"),
+    ("{file}", "Id of the file.", "id"),
+    ("{grant}", "The secret part of the URL.", "text"),
+    ("{hook}", "The `id` of the webhook.", "id"),
+    ("{id}", "The `id` of an event.", "event-id"),
+    ("{invitation}", "The `id` of the invitation.", "text"),
+    ("keys/{key}", "The `id` of the key.", "device-id"),
+    ("{key}", "The secret part of the webhook's path.", "text"),
+    ("{name}", "Your name for the webhook.", "webhook-name"),
+    ("{owner}", "Id of the person or the group.", "id"),
+    ("{person}", "Id or name of the account.", "text"),
+    ("{photo}", "Id of the photo.", "id"),
+    ("{report}", "The `id` of the report.", "report-id"),
+    ("{seq}", "Number of the message. For a thread, it is that of the first one.", "seq"),
+    ("{upload}", "The last part of the upload's `Location`.", "text"),
+    ("members/{user}", MEMBER, "member"),
+    ("bans/{user}", MEMBER, "member"),
+    ("service/users/{user}", "Id of the user, or `sub:SUBJECT`.", "user"),
+    ("{user}", "Id of the user.", "id"),
 ];
+
+const MEMBER: &str = "Id of the user, `sub:SUBJECT`, or `me`.";
 
 /// Returns the whole document.
 pub(super) fn complete() -> Value {
@@ -80,6 +80,7 @@ pub(super) fn complete() -> Value {
     document["components"]["securitySchemes"]["access_token"] =
         json!({ "type": "http", "scheme": "bearer", "description": description });
     add_enums(&mut document["components"]["schemas"]);
+    forms::apply(&mut document);
     document
 }
 
@@ -103,12 +104,14 @@ pub(super) fn takes_no_query(method: &Method, route: &str) -> bool {
 }
 
 fn add_parameters(method: &str, route: &str, operation: &mut Value) {
-    let names = route.split('/').filter_map(|part| part.strip_prefix('{')?.strip_suffix('}'));
-    let mut all = Vec::from_iter(names.map(path_parameter));
+    let mut all = Vec::from_iter(route.match_indices('}').map(|(at, _)| path_parameter(&route[..=at])));
     all.extend(operation["parameters"].as_array().into_iter().flatten().cloned());
     if scopes::is_for_users(method, route) {
         let description = "With a service token: the user for whom you act, as an id or as `sub:SUBJECT`.";
-        all.push(header("Throng-User", description, false));
+        let mut user = header("Throng-User", description, false);
+        user["schema"]["format"] = "acting-user".into();
+        user["schema"]["example"] = "sub:customer-17".into();
+        all.push(user);
     }
     if operation["responses"].get("304").is_some() {
         all.push(header("If-None-Match", "The `ETag` of the answer that you have.", false));
@@ -123,14 +126,12 @@ fn add_parameters(method: &str, route: &str, operation: &mut Value) {
     operation["parameters"] = all.into();
 }
 
-fn path_parameter(name: &str) -> Value {
-    let row = PATH_PARAMETERS.iter().find(|row| row.0 == name);
-    let (_, description, pattern) = *row.expect("every part of a path has a row");
-    let schema = match pattern {
-        "" if name == "seq" => json!({ "type": "integer", "format": "int64", "minimum": 1 }),
-        "" => json!({ "type": "string", "minLength": 1 }),
-        _ => json!({ "type": "string", "pattern": pattern }),
-    };
+/// Describes the parameter at the end of a part of a path.
+fn path_parameter(path: &str) -> Value {
+    let row = PATH_PARAMETERS.iter().find(|row| path.ends_with(row.0));
+    let (end, description, form) = *row.expect("every part of a path has a row");
+    let name = end.trim_end_matches('}').rsplit('{').next();
+    let schema = json!({ "type": "string", "format": form });
     json!({ "name": name, "in": "path", "required": true, "description": description, "schema": schema })
 }
 

@@ -5,6 +5,7 @@ mod cors;
 mod docs;
 mod document;
 mod exchange;
+mod forms;
 mod jobs;
 mod prices;
 mod routes;

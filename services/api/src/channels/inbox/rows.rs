@@ -21,6 +21,7 @@ use crate::problem::Problem;
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct WantedRows {
+    #[schema(max_items = 1200)]
     rows: Vec<WantedRow>,
 }
 
@@ -29,7 +30,7 @@ pub(crate) struct WantedRows {
 #[serde(deny_unknown_fields)]
 pub(crate) struct WantedRow {
     /// Id of the channel.
-    #[schema(example = "00112233445566778899aabbccddeeff")]
+    #[schema(format = "id", example = "00112233445566778899aabbccddeeff")]
     channel: String,
     /// Number of the event. Without it, you get the settings.
     seq: Option<u64>,

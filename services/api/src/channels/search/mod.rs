@@ -35,8 +35,10 @@ use crate::problem::Problem;
 #[into_params(parameter_in = Query)]
 pub(crate) struct Wanted {
     /// The query: at most 512 bytes and 64 words.
+    #[param(format = "query")]
     q: String,
     /// Id of the only channel to search. It overrides `in:`.
+    #[param(format = "id")]
     channel: Option<String>,
     /// The `next` of the previous page.
     cursor: Option<String>,
@@ -45,6 +47,7 @@ pub(crate) struct Wanted {
     limit: Option<u16>,
     /// The time zone of dates, in minutes east of UTC. 0 by default.
     #[serde(default)]
+    #[param(minimum = -1080, maximum = 1080)]
     utc_offset: i16,
 }
 
@@ -100,7 +103,8 @@ pub(crate) async fn search_messages(
     let limit = limit(wanted.limit, 20, SEARCH_HITS_MAX)?;
     let Range { start: since, end } = query.times();
     let end = MessageId { ts: end, seq: Seq(0), channel: ChannelId([0; 16]) };
-    let before = wanted.cursor.as_deref().filter(|it| !it.is_empty()).map_or(Ok(end), id)?.min(end);
+    let cursor = wanted.cursor.as_deref().filter(|it| !it.is_empty());
+    let before = cursor.map_or(Ok(end), id).map_err(|_| Problem::not_a_cursor(Code::PROTOCOL))?.min(end);
     let entrant = caller.app.searchers.enter(caller.bearer, SEARCHES_PER_PERSON);
     let _counted =
         entrant.ok_or_else(|| Problem::too_often("searches at the same time", Duration::from_secs(1)))?;

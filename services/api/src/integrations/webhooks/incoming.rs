@@ -37,7 +37,7 @@ pub(crate) const PATH: &str = "/hooks/{key}";
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewHook {
     /// The name above its messages, 1 to 64 characters.
-    #[schema(example = "Alertmanager")]
+    #[schema(format = "display-name", example = "Alertmanager")]
     name: String,
     /// Your own. Without it, the webhook ends with this login. A service token needs none, and a user without an account needs a
     /// token with a recent `auth_time` instead.

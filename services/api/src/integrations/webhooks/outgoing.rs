@@ -27,12 +27,13 @@ use crate::random::random_hex;
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewWebhook {
     /// An `https` URL with a public address, or one that the operator has listed.
-    #[schema(example = "https://backend.example/chat-events")]
+    #[schema(format = "webhook-url", example = "https://backend.example/chat-events")]
     url: String,
     /// The key of the signatures: `whsec_`, and 24 to 64 random bytes in base64.
+    #[schema(format = "webhook-secret")]
     secret: String,
     /// Id of the channel. A service may leave it out, and gets all channels of its tenant.
-    #[schema(pattern = "^[0-9a-f]{32}$")]
+    #[schema(format = "id")]
     channel: Option<String>,
     /// Up to four headers that each request has. They cannot be read again.
     #[serde(default)]
