@@ -38,8 +38,10 @@ use crate::operate::{
 /// A production build never contains the bugs that the simulator plants.
 const _: () = assert!(!throng_base::planted::CAN_PLANT);
 
-/// Runs the command that the arguments of the process name. A node serves `chat_app` at `/`.
-pub fn main(chat_app: StaticFiles) -> ! {
+/// Runs the command that the arguments of the process name. A node serves `chat_app` at `/`. `commit` is the
+/// source of this program.
+pub fn main(chat_app: StaticFiles, commit: &'static str) -> ! {
+    throng_runtime::build::set_commit(commit);
     // With huge pages, a page counts in full even if only a few sessions use it. Without them, a session takes 400
     // bytes instead of 1,580. If the kernel lacks this switch, we continue.
     let _ = rustix::thread::disable_transparent_huge_pages(true);
@@ -112,7 +114,7 @@ fn run(command: Command, chat_app: StaticFiles) -> Result<(), Failure> {
         Command::Manuals { dir } => manuals::run(&dir),
         Command::ConvertPhoto => throng_photo::run().map_err(|error| Failure::Runtime(error.to_string())),
         Command::Demo => demo::run(),
-        Command::Config { command } => config::run(command),
+        Command::Config { command } => config::run(command, serve::roles::router::check_data),
         Command::Metrics => {
             out!("{}", throng_observability::metrics::reference());
             Ok(())

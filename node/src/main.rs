@@ -1,4 +1,5 @@
-//! `throng`: the library with the files of the chat app. It is small, because every change of the app compiles it again.
+//! `throng`: the library with the files of the chat app and the id of the commit. It is small, because every change of either
+//! compiles it again.
 
 /// mimalloc limits fragmentation when sessions connect and disconnect in bursts (docs/decisions/0010).
 #[global_allocator]
@@ -8,5 +9,5 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 static CHAT_APP: throng::StaticFiles = throng_embed::folder!("../clients/chat/dist");
 
 fn main() {
-    throng::main(CHAT_APP)
+    throng::main(CHAT_APP, throng_embed::commit!(".."))
 }

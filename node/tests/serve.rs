@@ -108,6 +108,11 @@ fn a_directory_with_other_files_is_not_changed() {
     fs::write(dir.path().join("thesis.tex"), "the only copy").expect("written");
     let before = contents(dir.path());
     assert_refused(&rig::run(&mut serve(dir.path())), 1, &["not empty", "not a Throng data directory"]);
+    assert_refused(
+        &throng(&["config", "check", "--data-dir", path(dir.path())]),
+        1,
+        &["not a Throng data directory"],
+    );
     let said = throng(&["cluster", "start", "--port", "0", "--data-dir", path(dir.path())]);
     assert_refused(&said, 1, &["not empty", "no Throng cluster"]);
     let said = throng(&["token", "--user", "alice", "--data-dir", path(dir.path())]);
@@ -132,6 +137,14 @@ fn a_data_directory_with_other_settings_is_refused_unchanged_and_still_works() {
     let refused = |flags: &[&str], words: &[&str]| {
         let before = contents(&data);
         assert_refused(&rig::run(serve(&data).args(flags)), 1, words);
+        // The check does not read the log.
+        if words[0] != "log" {
+            assert_refused(
+                &rig::run(rig::program().args(["config", "check", "--data-dir", path(&data)]).args(flags)),
+                1,
+                words,
+            );
+        }
         assert_eq!(contents(&data), before, "{words:?}: something was changed");
     };
     refused(&["--cluster-id", "00112233445566778899aabbccddeeff"], &["belongs to cluster", "00112233"]);
@@ -143,7 +156,7 @@ fn a_data_directory_with_other_settings_is_refused_unchanged_and_still_works() {
     let version = throng_storage::FORMAT_VERSION;
     let other = text.replacen(&format!("throng data {version}"), "throng data 99", 1);
     fs::write(&format, other).expect("written");
-    refused(&[], &["format version 99", &format!("reads version {version}")]);
+    refused(&[], &["has format 99", &format!("this program has format {version}"), "run the newer version"]);
     fs::write(&format, text.replacen("shards 64", "shards 32", 1)).expect("written");
     refused(&[], &["FORMAT", "damaged", "checksum"]);
     fs::write(&format, &text).expect("written");

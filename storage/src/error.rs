@@ -20,13 +20,28 @@ pub enum OpenError {
     /// The directory is missing or empty, and the options do not allow creating it.
     #[error("there is no Throng data in {0}")]
     Missing(PathBuf),
-    /// Another version of Throng wrote the directory.
-    #[error("the data in {dir} has format version {found}, this program reads version {FORMAT_VERSION} ({})", advice(*found))]
+    /// A newer version of Throng wrote the directory, or one before 0.1.
+    #[error("the data in {dir} has format {found}, and this program has format {FORMAT_VERSION}: {}", advice(*found))]
     OtherVersion {
         /// The directory.
         dir: PathBuf,
         /// The version in the directory.
         found: u32,
+    },
+    /// The conversion to a newer data format failed, for example on a full disk.
+    #[error(
+        "cannot convert the data in {dir} from format {from} to {to} ({why}); it is unchanged, so start again when \
+         the cause is removed, or run the previous program"
+    )]
+    Conversion {
+        /// The directory.
+        dir: PathBuf,
+        /// The format in the directory.
+        from: u32,
+        /// The format of this program.
+        to: u32,
+        /// The error of the file system or of RocksDB.
+        why: String,
     },
     /// The directory belongs to another cluster.
     #[error("the data in {dir} belongs to cluster {}, not to cluster {}", ClusterId(*found), ClusterId(*wanted))]
@@ -100,9 +115,9 @@ pub enum OpenError {
 
 fn advice(found: u32) -> &'static str {
     if found < FORMAT_VERSION {
-        "versions before 1.0 do not convert older data: run the version that wrote it, or start with an empty directory"
+        "a build before version 0.1 wrote it, and only that build can open it"
     } else {
-        "run the newer version that wrote it"
+        "run the newer version that wrote it, or restore a backup from before the upgrade"
     }
 }
 

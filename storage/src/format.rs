@@ -1,7 +1,8 @@
-//! The FORMAT file, which identifies the owner of a data directory. It is written once, as the last step of formatting.
+//! The FORMAT file, which identifies the owner of a data directory. It is written as the last step of formatting,
+//! and replaced only by a conversion.
 //!
 //! ```text
-//! throng data 8
+//! throng data 26
 //! cluster 00112233445566778899aabbccddeeff
 //! node 1
 //! founders 1,2,3
@@ -22,7 +23,7 @@ use throng_storage_core::log::LogId;
 use throng_wire::ids::{ClusterId, Epoch, NodeId};
 
 use crate::error::{Doing, OpenError};
-use crate::version::FORMAT_VERSION;
+use crate::version::{FORMAT_VERSION, FORMAT_VERSION_MIN};
 
 /// The name of the format file.
 pub(crate) const FORMAT: &str = "FORMAT";
@@ -36,6 +37,8 @@ const BYTES_MAX: u64 = 4096;
 /// The contents of the FORMAT file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Format {
+    /// The data format. [`open`](crate::open) converts one that is older than [`FORMAT_VERSION`].
+    pub version: u32,
     pub cluster: [u8; 16],
     pub node: NodeId,
     /// The nodes that the cluster was formatted with, which are the first voters of every group. A node that joined
@@ -55,7 +58,7 @@ pub struct Format {
 /// configured cluster id gets the id from here.
 ///
 /// # Errors
-/// [`OpenError`] if the file is damaged, unreadable or from another version.
+/// [`OpenError`] if the file is damaged, unreadable or in a data format that this program cannot convert.
 pub fn read_format(dir: &Path) -> Result<Option<Format>, OpenError> {
     let path = dir.join(FORMAT);
     let text = match fs::metadata(&path) {
@@ -77,7 +80,8 @@ impl Format {
     /// The file's contents.
     pub(crate) fn text(&self) -> String {
         let body = format!(
-            "{TITLE}{FORMAT_VERSION}\ncluster {}\nnode {}\nfounders {}\nshards {}\nepoch {}\nlog {:016x}\ncreated_ms {}\n",
+            "{TITLE}{}\ncluster {}\nnode {}\nfounders {}\nshards {}\nepoch {}\nlog {:016x}\ncreated_ms {}\n",
+            self.version,
             ClusterId(self.cluster),
             self.node,
             self.founders.iter().map(NodeId::to_string).collect::<Vec<_>>().join(","),
@@ -92,10 +96,9 @@ impl Format {
 
     fn parse(dir: &Path, text: &str) -> Result<Self, OpenError> {
         let version = text.lines().next().and_then(|line| line.strip_prefix(TITLE)?.parse::<u32>().ok());
-        match version {
-            None => return Err(damaged(dir, "it does not begin with its version")),
-            Some(FORMAT_VERSION) => {}
-            Some(found) => return Err(OpenError::OtherVersion { dir: dir.to_owned(), found }),
+        let version = version.ok_or_else(|| damaged(dir, "it does not begin with its version"))?;
+        if !(FORMAT_VERSION_MIN..=FORMAT_VERSION).contains(&version) {
+            return Err(OpenError::OtherVersion { dir: dir.to_owned(), found: version });
         }
         let body_end = text.find("crc32c ").ok_or_else(|| damaged(dir, "it has no checksum"))?;
         let crc = format!("crc32c {:08x}\n", crc32c::crc32c(&text.as_bytes()[..body_end]));
@@ -108,6 +111,7 @@ impl Format {
         };
         let bad = |name: &str| damaged(dir, &format!("its {name} is not a number"));
         Ok(Self {
+            version,
             cluster: field("cluster")?.parse::<ClusterId>().map_err(|_| bad("cluster"))?.0,
             node: NodeId(field("node")?.parse().map_err(|_| bad("node"))?),
             founders: field("founders")?

@@ -11,7 +11,7 @@
 //!  DIR/RESERVE   room that is given up when the disk is full
 //! ```
 //!
-//! [`open`] locks, checks and recovers a data directory. If it finds a problem, it changes nothing.
+//! [`open`] locks, checks, recovers and converts a data directory. If it finds a problem, it changes nothing.
 //! `throng_storage_core::log` defines the format of the log; this crate only adds files and threads. After a failed
 //! write or sync, a thread reports [`Report::Fatal`] and stops, because retrying an fsync cannot show whether the
 //! failed one lost data.
@@ -22,6 +22,7 @@
 
 mod allocate;
 mod background;
+mod convert;
 mod durable;
 mod error;
 mod floor;
@@ -39,6 +40,7 @@ mod state;
 mod version;
 
 pub use background::yield_to_loops;
+pub use convert::state_dir;
 pub use error::OpenError;
 pub use floor::{Floor, fsync_floor};
 pub use flush::{FlushPolicy, Flusher};
@@ -47,8 +49,8 @@ pub use import::Importer;
 pub use load::Loader;
 pub use lock::DataLock;
 pub use log::{Log, LogConfig, LogDriver, LogReader, LogScrub, LogWriter};
-pub use open::{OpenOptions, Opened, open};
+pub use open::{OpenOptions, Opened, check, open};
 pub use report::{Cause, Report, SubmitError, WorkerError};
 pub use space::{Space, SpaceWatch};
 pub use state::{BlockCounts, Pressure, RocksState, Scrub, StateConfig, TableFiles, View};
-pub use version::FORMAT_VERSION;
+pub use version::{FORMAT_VERSION, FORMAT_VERSION_MIN};

@@ -10,13 +10,14 @@
 
 use std::fs;
 use std::io::{self, Read};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::Arc;
 
 use throng_storage_core::log::{Generation, LogId, SegmentHeader, limits};
 use throng_wire::ids::{Epoch, NodeId};
 
-use crate::durable::{rename_synced, sync_dir, write_synced};
+use crate::convert::{CONVERSIONS, STATE_DIR, convert, state_dir};
+use crate::durable::{remove_dir, rename_synced, sync_dir, write_synced};
 use crate::error::{Doing, OpenError};
 use crate::format::{FORMAT, FORMATTING, Format, read_format};
 use crate::limits::OPEN_ROOM;
@@ -26,9 +27,9 @@ use crate::log::{Log, LogConfig, files};
 use crate::space::Space;
 use crate::space::reserve::Reserve;
 use crate::state::{RocksState, StateConfig};
+use crate::version::FORMAT_VERSION;
 
 const LOG_DIR: &str = "log";
-const STATE_DIR: &str = "state";
 
 /// How to open a data directory, and which owner to expect.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -82,7 +83,7 @@ pub struct Opened {
     pub lock: Arc<DataLock>,
 }
 
-/// Locks, checks and recovers a data directory, or formats an empty one.
+/// Locks, checks and recovers a data directory, or formats an empty one. It converts an older data format.
 ///
 /// # Errors
 /// [`OpenError`]. In that case nothing was changed, except that the directory and a lock file may have been created.
@@ -100,18 +101,36 @@ pub fn open(dir: &Path, options: &OpenOptions) -> Result<Opened, OpenError> {
         Some(found) => found,
         None => format(dir, options)?,
     };
-    check(dir, &format, options)?;
+    check_owner(dir, &format, options)?;
     let log_dir = dir.join(LOG_DIR);
     let space = Space::of(dir).doing("measure the free space of", dir)?;
     let log = Log::recover(dir, &log_dir, &format, options.log.fitted_to(space), Arc::clone(&lock))?;
-    let state_dir = dir.join(STATE_DIR);
-    if !state_dir.is_dir() {
-        return Err(OpenError::Incomplete { path: state_dir });
-    }
+    let format = convert(dir, format, CONVERSIONS)?;
     Reserve::of(dir).make_room(OPEN_ROOM);
-    let state = RocksState::open(&state_dir, Arc::clone(&lock), &options.state)
+    let state = RocksState::open(&dir.join(STATE_DIR), Arc::clone(&lock), &options.state)
         .map_err(|error| OpenError::State(error.0))?;
     Ok(Opened { format, state, log, lock })
+}
+
+/// Makes those checks of [`open`] that need no lock and change nothing, so a node may be using the directory. It reads
+/// neither the log nor the rows. Returns `None` if the directory would be formatted.
+///
+/// # Errors
+/// The [`OpenError`] that [`open`] would return.
+pub fn check(dir: &Path, options: &OpenOptions) -> Result<Option<Format>, OpenError> {
+    let Some(format) = read_format(dir)? else {
+        return match names(dir) {
+            Ok(names) if is_formattable(&names, options) => Ok(None),
+            Ok(_) => Err(OpenError::NotThrong(dir.to_owned())),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+            Err(error) => Err(error).doing("list", dir),
+        };
+    };
+    check_owner(dir, &format, options)?;
+    match [dir.join(LOG_DIR), state_dir(dir, &format)].into_iter().find(|part| !part.is_dir()) {
+        Some(path) => Err(OpenError::Incomplete { path }),
+        None => Ok(Some(format)),
+    }
 }
 
 /// RocksDB is compiled to use the CPU's CRC-32C instruction. Without it, the process would crash.
@@ -157,7 +176,14 @@ fn is_nothing(name: &str, options: &OpenOptions) -> bool {
     name == LOCK || name == "lost+found" || options.foreign.iter().any(|foreign| foreign == name)
 }
 
-fn check(dir: &Path, format: &Format, options: &OpenOptions) -> Result<(), OpenError> {
+/// Whether a directory with these names is empty, or has only the remains of an interrupted formatting.
+fn is_formattable(names: &[String], options: &OpenOptions) -> bool {
+    let is_interrupted = names.iter().any(|name| name == FORMATTING);
+    let is_remainder = |name: &str| is_interrupted && [FORMATTING, LOG_DIR, STATE_DIR].contains(&name);
+    names.iter().all(|name| is_nothing(name, options) || is_remainder(name))
+}
+
+fn check_owner(dir: &Path, format: &Format, options: &OpenOptions) -> Result<(), OpenError> {
     let dir = || dir.to_owned();
     if format.cluster != options.cluster {
         return Err(OpenError::OtherCluster { dir: dir(), found: format.cluster, wanted: options.cluster });
@@ -174,17 +200,14 @@ fn check(dir: &Path, format: &Format, options: &OpenOptions) -> Result<(), OpenE
 /// Formats an empty directory, or one whose formatting was interrupted.
 fn format(dir: &Path, options: &OpenOptions) -> Result<Format, OpenError> {
     // We hold the lock, so no other process is formatting now. But one may have done so before we got the lock.
-    let allowed =
-        |name: &String| is_nothing(name, options) || [FORMATTING, LOG_DIR, STATE_DIR].contains(&&**name);
-    let names = names(dir).doing("list", dir)?;
-    let interrupted = names.iter().any(|name| name == FORMATTING);
-    if !names.iter().all(allowed) || (!interrupted && !names.iter().all(|name| is_nothing(name, options))) {
+    if !is_formattable(&names(dir).doing("list", dir)?, options) {
         return Err(OpenError::NotThrong(dir.to_owned()));
     }
     if !options.create {
         return Err(OpenError::Missing(dir.to_owned()));
     }
     let format = Format {
+        version: FORMAT_VERSION,
         cluster: options.cluster,
         node: options.node,
         founders: options.founders.clone(),
@@ -214,13 +237,6 @@ fn format(dir: &Path, options: &OpenOptions) -> Result<Format, OpenError> {
     sync_dir(dir).doing("sync", dir)?;
     rename_synced(&formatting, &dir.join(FORMAT)).doing("rename", &formatting)?;
     Ok(format)
-}
-
-fn remove_dir(path: &PathBuf) -> io::Result<()> {
-    match fs::remove_dir_all(path) {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
-        other => other,
-    }
 }
 
 /// Draws 64 random bits, so that the id is unique and users cannot guess it.

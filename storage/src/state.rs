@@ -7,6 +7,8 @@
 mod blocks;
 mod inspect;
 mod levels;
+#[cfg(any(test, feature = "next-format"))]
+pub(crate) mod next_format;
 mod options;
 mod pacing;
 mod pressure;
@@ -311,7 +313,10 @@ fn name(table: Table) -> &'static str {
     match table {
         Table::Meta => "meta",
         Table::Objects => "objects",
+        #[cfg(not(feature = "next-format"))]
         Table::Events => "events",
+        #[cfg(feature = "next-format")]
+        Table::Events => next_format::EVENTS,
     }
 }
 

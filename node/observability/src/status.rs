@@ -8,7 +8,9 @@ use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use serde::Serialize;
 use throng_ops::members::{COMMAND_TIMEOUT, ClusterView, NodeView};
-use throng_ops::status::{BlockCacheView, CertificateView, ClockView, LogView, PushView, RouterView, Status};
+use throng_ops::status::{
+    BlockCacheView, Build, CertificateView, ClockView, LogView, PushView, RouterView, Status,
+};
 use throng_ops::store_view::StoreView;
 use throng_push::{Counters, Figures};
 use throng_router::{RouterHandle, RouterInput, RouterStatus};
@@ -25,6 +27,15 @@ use crate::traces::TraceCounts;
 
 /// Time limit for the status of the router loops.
 pub(crate) const STATUS_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// Identifies this program.
+pub fn build() -> Build {
+    Build {
+        version: env!("CARGO_PKG_VERSION").to_owned(),
+        commit: throng_runtime::build::commit().to_owned(),
+        data_format: throng_storage::FORMAT_VERSION,
+    }
+}
 
 pub(crate) async fn readyz(State(sources): State<Arc<Sources>>) -> impl IntoResponse {
     let not_ready = |reason: &str| (StatusCode::SERVICE_UNAVAILABLE, format!("not ready: {reason}\n"));
@@ -128,6 +139,7 @@ impl Sources {
             ready: self.ready.clone(),
             cluster: self.cluster.clone(),
             epoch: self.epoch,
+            build: build(),
             is_quick_build: throng_runtime::build::IS_QUICK,
             resident_bytes: throng_runtime::resident_bytes(),
             gateway_sessions: self.loops.iter().map(|handle| handle.stats().sessions()).sum(),

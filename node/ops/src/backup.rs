@@ -50,7 +50,7 @@ pub struct Contents {
 /// The contents of a backup of the node's cluster.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Summary {
-    /// Version of the rows: `throng_storage::FORMAT_VERSION`.
+    /// The data format of the node: `throng_storage::FORMAT_VERSION`.
     pub format: u32,
     /// Number of shards, without the metadata group.
     pub shards: u32,

@@ -27,7 +27,7 @@ pub struct Plan {
     pub cluster: [u8; 16],
     /// The new history epoch, which is random and identifies the restore.
     pub epoch: u64,
-    /// Version of the rows: `throng_storage::FORMAT_VERSION`.
+    /// The data format in which the command sends the rows, whichever format the backup has.
     pub format: u32,
     pub shards: u32,
     /// All nodes in ascending order. The first one stores the accounts and the files.

@@ -1,6 +1,7 @@
 //! `GET /status`: the status of a node.
 
 use std::collections::BTreeMap;
+use std::fmt;
 use std::net::{IpAddr, SocketAddr};
 
 use serde::{Deserialize, Serialize};
@@ -24,6 +25,9 @@ pub struct Status {
     /// Its history epoch. Each restore draws a new one.
     #[serde(default)]
     pub epoch: u64,
+    /// The program that the process runs.
+    #[serde(default)]
+    pub build: Build,
     /// Whether the program is the quick build, which is only partly optimised.
     #[serde(default)]
     pub is_quick_build: bool,
@@ -349,6 +353,23 @@ pub struct RouterView {
     pub busy: Vec<String>,
     /// The Raft groups on this node.
     pub store: StoreView,
+}
+
+/// Identifies a program.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Build {
+    /// The version of Throng, such as `0.1.0`.
+    pub version: String,
+    /// The abbreviated id of the commit, followed by `-dirty` if files had changes, or `unknown`.
+    pub commit: String,
+    /// The data format that the program writes.
+    pub data_format: u32,
+}
+
+impl fmt::Display for Build {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} (commit {}, data format {})", self.version, self.commit, self.data_format)
+    }
 }
 
 impl Status {

@@ -19,7 +19,7 @@ use anyhow::{anyhow, ensure};
 use ring::digest::{Context, SHA256, digest};
 use serde::{Deserialize, Serialize};
 use throng_observability::calendar::timestamp;
-use throng_storage::FORMAT_VERSION;
+use throng_storage::{FORMAT_VERSION, FORMAT_VERSION_MIN};
 
 use super::seal::SealedKeys;
 
@@ -38,7 +38,7 @@ pub(crate) const BYTES_MAX: u64 = 256 << 20;
 /// Description of a backup.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Manifest {
-    /// Version of the rows: [`FORMAT_VERSION`] of the nodes.
+    /// The data format of the nodes. A program restores the backups of every format that it can convert.
     pub(crate) format: u32,
     /// Id of the cluster, hexadecimal.
     pub(crate) cluster: String,
@@ -139,7 +139,7 @@ impl Manifest {
     /// Reads the manifest of a backup.
     ///
     /// # Errors
-    /// The reason if it is damaged or of another version, or does not list every shard.
+    /// The reason if it is damaged or in an unknown data format, or does not list every shard.
     pub(crate) fn read(file: impl Read) -> anyhow::Result<Self> {
         let checked = serde_json::from_reader(io::BufReader::new(file.take(BYTES_MAX)));
         let Checked { manifest, sha256 } =
@@ -147,8 +147,8 @@ impl Manifest {
         ensure!(manifest.checksum() == sha256, "it is damaged: its checksum does not match");
         let format = manifest.format;
         ensure!(
-            format == FORMAT_VERSION,
-            "it has data format {format}, but this program reads {FORMAT_VERSION}"
+            (FORMAT_VERSION_MIN..=FORMAT_VERSION).contains(&format),
+            "it has data format {format}, and this program has format {FORMAT_VERSION}; use the version that made it"
         );
         ensure!(manifest.parts.len() == manifest.shards as usize, "it does not list every shard");
         Ok(manifest)

@@ -7,7 +7,7 @@ use super::{ClusterOpsArgs, ServeArgs};
 /// The commands for settings.
 #[derive(Debug, Subcommand)]
 pub(crate) enum ConfigCommand {
-    /// Check the file, the environment and the flags of `throng serve` without starting a node.
+    /// Check the settings of `throng serve`, and whether this program can open the data directory.
     Check(Box<ServeArgs>),
     /// Print the settings that `throng serve` would use, and where each comes from. Secrets are hidden.
     Show(Box<ServeArgs>),

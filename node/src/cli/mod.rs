@@ -37,10 +37,18 @@ pub(crate) struct Cli {
     pub(crate) command: Command,
 }
 
+/// Returns the text of `--version`. clap needs it for the life of the process.
+fn version() -> &'static str {
+    throng_observability::status::build().to_string().leak()
+}
+
 /// Parses the arguments of this process. Exits if they are wrong or ask for help. Also returns `--data-dir` and
 /// `--ops-token`, whichever command has them.
 pub(crate) fn parse() -> (Command, OperatorArgs) {
-    let matches = help::grouped().try_get_matches().unwrap_or_else(|error| without_credentials(error).exit());
+    let matches = help::grouped()
+        .version(version())
+        .try_get_matches()
+        .unwrap_or_else(|error| without_credentials(error).exit());
     let mut innermost = &matches;
     while let Some((_, inner)) = innermost.subcommand() {
         innermost = inner;

@@ -2,7 +2,7 @@
 
 use std::net::SocketAddr;
 use std::num::NonZeroU64;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
 use serde::Deserialize;
@@ -148,4 +148,11 @@ pub(crate) struct ServeArgs {
     /// Stop when the parent process exits, for use under a supervisor.
     #[arg(long)]
     pub(crate) exit_with_parent: bool,
+}
+
+impl ServeArgs {
+    /// Whether a node with this data directory would wait for a restore.
+    pub(crate) fn awaits_restore(&self, data_dir: &Path) -> bool {
+        self.await_restore && !data_dir.join("FORMAT").exists()
+    }
 }

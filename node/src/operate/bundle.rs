@@ -30,6 +30,7 @@ pub(super) fn print(ops: SocketAddr) -> Result<(), Failure> {
     };
     let bundle = json!({
         "version": env!("CARGO_PKG_VERSION"),
+        "commit": throng_runtime::build::commit(),
         "data_format": throng_storage::FORMAT_VERSION,
         "overview": entry(overview(ops)),
         "nodes": addresses.into_iter().map(of_node).collect::<BTreeMap<_, _>>(),

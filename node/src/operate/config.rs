@@ -11,22 +11,27 @@ use crate::chat::connect::chain;
 use crate::cli::config::ConfigCommand;
 use crate::cli::{ClusterOpsArgs, ServeArgs};
 use crate::error::Failure;
+use crate::settings::config::Config;
 use crate::settings::effective;
 use crate::settings::given::{DEFAULT_FILE, environment};
 
 const ANSWER_TIME_MAX: Duration = Duration::from_secs(30);
 
+/// Says what a node with these settings would do with its data directory, or why it would refuse it.
+type CheckData = fn(Config, Option<&PeerTls>) -> Result<String, Failure>;
+
 /// Runs one of the commands.
 ///
 /// # Errors
-/// [`Failure::Config`] for a wrong setting, and [`Failure::Runtime`] if a process does not answer or refuses.
-pub(crate) fn run(command: Option<ConfigCommand>) -> Result<(), Failure> {
+/// [`Failure::Config`] for a wrong setting, and [`Failure::Runtime`] if this program cannot open the data directory,
+/// or a process does not answer or refuses.
+pub(crate) fn run(command: Option<ConfigCommand>, check_data: CheckData) -> Result<(), Failure> {
     let post = |args: ClusterOpsArgs, path| {
         Operator::find(&args.operator, args.ops)?.post(args.ops, path, "", ANSWER_TIME_MAX)
     };
     let text = match command {
         None => DEFAULT_FILE.to_owned(),
-        Some(ConfigCommand::Check(args)) => check(&args).map(|()| "the settings are valid\n".into())?,
+        Some(ConfigCommand::Check(args)) => check(&args, check_data)?,
         Some(ConfigCommand::Show(args)) => {
             effective::load(&args).map(|(given, config)| effective::show(&given, &config))?
         }
@@ -38,15 +43,14 @@ pub(crate) fn run(command: Option<ConfigCommand>) -> Result<(), Failure> {
     Ok(())
 }
 
-fn check(args: &ServeArgs) -> Result<(), Failure> {
+fn check(args: &ServeArgs, check_data: CheckData) -> Result<String, Failure> {
     let (_, config) = effective::load(args)?;
     if let Some((certificate, key)) = &config.tls {
         let loaded = Certificate::from_pem_files(certificate, key).and_then(|it| it.tcp_config());
         loaded.map_err(|error| Failure::Config(format!("tls_cert and tls_key: {}", chain(&error))))?;
     }
-    if let Some(files) = &config.peer_tls {
-        PeerTls::load(files).map_err(|error| Failure::Config(format!("peer TLS: {error}")))?;
-    }
+    let tls = config.peer_tls.as_ref().map(PeerTls::load).transpose();
+    let tls = tls.map_err(|error| Failure::Config(format!("peer TLS: {error}")))?;
     for (name, app) in config.push.apps.iter().filter(|_| config.roles.router || config.roles.push) {
         throng_push::App::load(name, app).map_err(|error| Failure::Config(error.to_string()))?;
     }
@@ -56,5 +60,9 @@ fn check(args: &ServeArgs) -> Result<(), Failure> {
     for sentence in environment::near_misses() {
         errln!("warning: {sentence}");
     }
-    Ok(())
+    let mut text = String::from("the settings are valid\n");
+    if config.roles.router && !args.awaits_restore(&config.data_dir) {
+        text += &(check_data(config, tls.as_ref())? + "\n");
+    }
+    Ok(text)
 }

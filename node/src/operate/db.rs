@@ -8,7 +8,7 @@ use std::path::Path;
 use throng_observability::calendar;
 use throng_router_core::{applied, history};
 use throng_runtime::{outln, raise_nofile_limit};
-use throng_storage::{FORMAT_VERSION, RocksState, TableFiles, read_format};
+use throng_storage::{FORMAT_VERSION, RocksState, TableFiles, read_format, state_dir};
 use throng_wire::ClusterId;
 
 use crate::cli::db::DbCommand;
@@ -25,10 +25,14 @@ pub(crate) fn run(DbCommand::Inspect { data_dir: dir }: DbCommand) -> Result<(),
     })?;
     outln!("node {} of cluster {}", format.node, ClusterId(format.cluster));
     let created = calendar::timestamp(format.created_ms);
-    outln!("{} shards, epoch {}, format {FORMAT_VERSION}, created {created}", format.shards, format.epoch);
+    outln!("{} shards, epoch {}, format {}, created {created}", format.shards, format.epoch, format.version);
     print_parts(&dir).map_err(|error| Failure::runtime(format!("cannot list {}", dir.display()), error))?;
+    if format.version < FORMAT_VERSION {
+        let reason = format!("they can be read after a node has converted them to format {FORMAT_VERSION}");
+        return Err(Failure::runtime("the tables have an older data format", reason));
+    }
     raise_nofile_limit(); // all files of the state store are opened
-    print_state(&dir, format.shards).map_err(|error| Failure::Runtime(error.to_string()))
+    print_state(&state_dir(&dir, &format), format.shards).map_err(|error| Failure::Runtime(error.to_string()))
 }
 
 fn print_parts(dir: &Path) -> io::Result<()> {
@@ -58,7 +62,7 @@ fn measure(path: &Path) -> io::Result<(u64, u64)> {
 }
 
 fn print_state(dir: &Path, shards: u32) -> anyhow::Result<()> {
-    let state = RocksState::open_read_only(&dir.join("state"))?;
+    let state = RocksState::open_read_only(dir)?;
     outln!("\n{:<24} {:>9} {:>12} {:>14}", "table", "files", "MB", "entries");
     for TableFiles { name, files, bytes, entries } in state.table_files()? {
         outln!("{name:<24} {files:>9} {:>12.1} {entries:>14}", bytes as f64 / 1e6);

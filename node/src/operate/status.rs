@@ -60,6 +60,7 @@ fn describe(status: &Status) -> String {
             (false, None) => "ready".to_owned(),
         }
     );
+    text += &format!("  version   {}\n", status.build);
     if status.is_quick_build {
         text += &format!("  build     {}\n", throng_runtime::build::QUICK_NOTICE);
     }

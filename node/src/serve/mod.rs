@@ -53,7 +53,7 @@ use crate::settings::memory::MemoryLimit;
 
 mod maintenance;
 mod ops;
-mod roles;
+pub(crate) mod roles;
 pub(crate) mod start;
 
 /// How often the main thread checks the other threads.
@@ -124,7 +124,7 @@ async fn serve(
     let ops = listen(config.ops_listen, ListenOptions::default())
         .map_err(|e| Failure::runtime(format!("cannot listen on {} for operations", config.ops_listen), e))?;
     let failed = |e| Failure::runtime("operations port", e);
-    if args.await_restore && !config.data_dir.join("FORMAT").exists() {
+    if args.awaits_restore(&config.data_dir) {
         throng_runtime::create_private_dir(&config.keys)
             .map_err(|e| Failure::runtime(config.keys.display(), e))?;
         let listener = ops.try_clone().and_then(tokio::net::TcpListener::from_std).map_err(failed)?;

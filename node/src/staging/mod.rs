@@ -134,7 +134,7 @@ impl Staging {
         let Destination { node, shards, ref data_dir, ref database, .. } = self.to;
         ensure!(
             plan.format == FORMAT_VERSION,
-            "it has data format {FORMAT_VERSION}, and the backup {}",
+            "it has data format {FORMAT_VERSION}, and the command has {}; use the same version for both",
             plan.format
         );
         ensure!(

@@ -104,7 +104,10 @@ fn a_check_names_wrong_variables_and_files_without_their_values() {
     }
     // A zone with the file's line break would be refused.
     let said = config(&["check"], "", &[twice[1], ("THRONG_LIMITS_BODY_MAX", "1")]);
-    assert_eq!((said.code, &*said.stdout), (Some(0), "the settings are valid\n"));
+    assert_eq!(
+        (said.code, &*said.stdout),
+        (Some(0), "the settings are valid\nthrong-data has no data yet\n")
+    );
     assert!(said.stderr.contains("did you mean THRONG_LIMITS__BODY_MAX?"), "{}", said.stderr);
     for name in ["TRHONG_ZONE", "THORNG_ZONE", "THRNOG_ZONE", "THRONGZONE"] {
         let said = config(&["check"], "", &[(name, "a")]);

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use tempfile::tempdir;
-use throng_storage::{FORMAT_VERSION, OpenError, OpenOptions, read_format};
+use throng_storage::{FORMAT_VERSION, FORMAT_VERSION_MIN, OpenError, OpenOptions, read_format};
 use throng_storage_core::log::BLOCK;
 use throng_wire::ids::NodeId;
 
@@ -107,11 +107,11 @@ fn another_version_or_a_damaged_format_file_is_refused() {
     let now = FORMAT_VERSION;
     let title = format!("throng data {FORMAT_VERSION}");
     for (version, advice) in
-        [(now - 1, "versions before 1.0 do not convert older data"), (now + 1, "run the newer version")]
+        [(FORMAT_VERSION_MIN - 1, "a build before version 0.1"), (now + 1, "run the newer version")]
     {
         let other = good.replacen(&title, &format!("throng data {version}"), 1);
         fs::write(&path, other).expect("write");
-        let expected = format!("has format version {version}, this program reads version {now} ({advice}");
+        let expected = format!("has format {version}, and this program has format {now}: {advice}");
         assert_refused_untouched(dir.path(), &expected);
     }
     for (at, _) in good.char_indices().filter(|(at, _)| *at > title.len()) {

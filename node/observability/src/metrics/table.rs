@@ -391,12 +391,12 @@ fn process() -> Vec<Metric> {
         labelled(
             Gauge,
             "throng_node_info",
-            &["node", "zone", "version"],
+            &["node", "zone", "version", "commit"],
             "Always 1. Its labels describe the node.",
             |s| {
                 let node = s.status.ready.node.to_string();
-                let version = env!("CARGO_PKG_VERSION").to_owned();
-                vec![(vec![node, s.status.zone.clone(), version], Value::Whole(1))]
+                let build = s.status.build.clone();
+                vec![(vec![node, s.status.zone.clone(), build.version, build.commit], Value::Whole(1))]
             },
         ),
         counter("throng_peer_bytes_total", "Bytes sent and received on links to other processes.", |s| {

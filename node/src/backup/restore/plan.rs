@@ -32,7 +32,7 @@ pub(super) fn new(
     manifest: &Manifest,
     choices: Choices,
 ) -> Result<(Plan, WriteBatch), Failure> {
-    let Manifest { format, shards, .. } = *manifest;
+    let shards = manifest.shards;
     let cluster = nodes[0].waiting.cluster.map_or_else(random_id, Ok)?;
     let members: Vec<_> = nodes.iter().map(|node| register(cluster, &node.waiting)).collect();
     let meta = Meta::restored(shards, &members, choices.replicas.into());
@@ -56,7 +56,15 @@ pub(super) fn new(
     }
     let epoch = EPOCHS.start + random_u64()? % (EPOCHS.end - EPOCHS.start);
     Ok((
-        Plan { cluster, epoch, format, shards, nodes: nodes[0].waiting.nodes.clone(), groups, choices },
+        Plan {
+            cluster,
+            epoch,
+            format: throng_storage::FORMAT_VERSION,
+            shards,
+            nodes: nodes[0].waiting.nodes.clone(),
+            groups,
+            choices,
+        },
         rows,
     ))
 }

@@ -14,10 +14,13 @@ use throng_router::{
 use throng_router_core::entry::{FIRST_VERSION, VERSION};
 use throng_router_core::loops::{LoopId, Loops};
 use throng_router_core::meta::{JoinId, Registration, Versions};
-use throng_router_core::{Pressure, Recovered, RouterConfig};
+use throng_router_core::{Fatal, Pressure, Recovered, RouterConfig, history};
 use throng_runtime::tls::PeerTls;
-use throng_runtime::{Clock, PeerAddress};
-use throng_storage::{Format, LogReader, OpenError, OpenOptions, Opened, SpaceWatch, read_format};
+use throng_runtime::{Clock, PeerAddress, raise_nofile_limit};
+use throng_storage::{
+    FORMAT_VERSION, Format, LogReader, OpenError, OpenOptions, Opened, RocksState, SpaceWatch, read_format,
+    state_dir,
+};
 use throng_storage_core::groups::{GroupsConfig, RaftGroups};
 use throng_wire::NodeId;
 
@@ -262,8 +265,45 @@ fn introduction(
 
 /// Returns the random id of a node that joins or has joined. A founding node has none.
 fn drawn_id(config: &Config) -> Result<Option<JoinId>, Failure> {
-    let joins = !config.join.is_empty() || config.data_dir.join(JOIN_FILE).exists();
-    joins.then(|| join_id(&config.data_dir)).transpose()
+    joins(config).then(|| join_id(&config.data_dir)).transpose()
+}
+
+fn joins(config: &Config) -> bool {
+    !config.join.is_empty() || config.data_dir.join(JOIN_FILE).exists()
+}
+
+/// A node that has joined keeps the number that it was given, unless the settings name one.
+fn take_number(config: &mut Config, found: Option<&Format>) {
+    if let Some(found) = found.filter(|_| !config.is_numbered) {
+        config.node = found.node;
+    }
+}
+
+/// Says what a start would do with the data directory. It changes nothing, and a node may be using the directory.
+///
+/// # Errors
+/// The reason why [`RouterRole::start`] would refuse the directory. Damage in the log or in the rows is not found.
+pub(crate) fn check_data(mut config: Config, tls: Option<&PeerTls>) -> Result<String, Failure> {
+    let dir = config.data_dir.clone();
+    let found = read_format(&dir).map_err(refused)?;
+    if joins(&config) {
+        take_number(&mut config, found.as_ref());
+    }
+    let options = open_options(&config, found.as_ref(), None, tls)?;
+    let Some(format) = throng_storage::check(&dir, &options).map_err(refused)? else {
+        return Ok(format!("{} has no data yet", dir.display()));
+    };
+    let has = format!("the data in {} has format {}", dir.display(), format.version);
+    if format.version < FORMAT_VERSION {
+        return Ok(format!(
+            "{has}; the next start converts it to format {FORMAT_VERSION}, which the previous program cannot open"
+        ));
+    }
+    raise_nofile_limit(); // all files of the state store are opened
+    let state = RocksState::open_read_only(&state_dir(&dir, &format));
+    let copies = state.map_err(Fatal::from).and_then(|state| history::copies(&state, format.shards));
+    copies.map_err(|error| Failure::runtime(format!("cannot open the data in {}", dir.display()), error))?;
+    Ok(format!("{has}, and this program can open it"))
 }
 
 /// Registers this node with the cluster given by `join` and stores the assigned number in the configuration. A node
@@ -275,9 +315,7 @@ fn enroll(
     tls: Option<&PeerTls>,
     introduce: impl Fn(&Config) -> Registration,
 ) -> Result<Option<Enrolled>, Failure> {
-    if let Some(found) = found.filter(|_| !config.is_numbered) {
-        config.node = found.node;
-    }
+    take_number(config, found);
     if config.join.is_empty() {
         return Ok(None);
     }

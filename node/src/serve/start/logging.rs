@@ -57,6 +57,7 @@ pub(crate) fn is_json() -> bool {
 pub(crate) fn announce(ready: &Ready, config: &Config) {
     tracing::info!(
         version = env!("CARGO_PKG_VERSION"),
+        commit = throng_runtime::build::commit(),
         is_quick_build = throng_runtime::build::IS_QUICK,
         node = ready.node,
         pid = ready.pid,

@@ -1,7 +1,7 @@
 //! Versions of the replicated machines.
 
-/// The newest version that this program can apply. After the first release, raise it when the effect of a command at
-/// apply changes.
+/// The newest version that this program can apply. Raise it when a row or an entry changes, or the effect of a command at
+/// apply.
 ///
 /// An entry carries the lowest version whose machines apply it in the same way as this one. Nodes of two versions can
 /// therefore share a cluster: commands that only the newer version knows are not proposed before all nodes run it

@@ -22,12 +22,12 @@ pub use written::{Written, WrittenChannel};
 /// The newest complete copy of each shard that a store has, with the index of its last applied entry.
 ///
 /// # Errors
-/// [`Fatal`] if the state store cannot be read.
+/// [`Fatal`] if the state store cannot be read, or any copy needs a newer program.
 pub fn copies(state: &impl StateRead, shards: u32) -> Result<BTreeMap<ShardId, (Source, u64)>, Fatal> {
     let mut newest = BTreeMap::<_, (Source, u64)>::new();
     for (key, row) in state.scan(Table::Meta, keys::SHARD_META, keys::SHARD_META_END, usize::MAX)? {
         let (shard, Replica(replica)) = keys::decode_shard_meta(&key)?;
-        let applied = AppliedRow::decode(&row)?.index;
+        let applied = AppliedRow::read(&row)?.index;
         if shard.0 < shards
             && replica != NO_REPLICA
             && newest.get(&shard).is_none_or(|other| other.1 <= applied)

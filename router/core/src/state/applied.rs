@@ -69,6 +69,14 @@ impl AppliedRow {
         }
     }
 
+    /// Like [`AppliedRow::decode`], but tells a row of a newer program from a damaged one.
+    pub(crate) fn read(row: &[u8]) -> Result<Self, Fatal> {
+        if let [ROW_VERSION, version, ..] = row {
+            check_version(*version, entry::VERSION)?;
+        }
+        Ok(Self::decode(row)?)
+    }
+
     /// Reads a row.
     pub(crate) fn decode(row: &[u8]) -> Result<Self, Corrupt> {
         let mut reader = Reader::new(row);
@@ -107,10 +115,7 @@ impl AppliedRow {
 /// [`Fatal`] if the row cannot be read.
 pub fn applied(state: &impl StateRead, shard: ShardId, replica: u32) -> Result<AppliedRow, Fatal> {
     let row: Option<Bytes> = state.get(Table::Meta, &keys::shard_meta(shard, Replica(replica)))?;
-    if let Some(&[ROW_VERSION, version, ..]) = row.as_deref() {
-        check_version(version, entry::VERSION)?;
-    }
-    Ok(row.map(|row| AppliedRow::decode(&row)).transpose()?.unwrap_or_default())
+    Ok(row.map(|row| AppliedRow::read(&row)).transpose()?.unwrap_or_default())
 }
 
 /// The change that writes a copy's row, for creating a store from a backup.

@@ -1,5 +1,5 @@
-//! Splits a text into words. A change of these rules needs a new `FORMAT` of the index, and a new data format because of the
-//! index of names. The TypeScript SDK has the same rules, and `vectors.json` binds both.
+//! Splits a text into words. A change of these rules needs a new `FORMAT` of the index, and a migration that fills the
+//! table of name parts again. The TypeScript SDK has the same rules, and `vectors.json` binds both.
 //!
 //! A message has no known language, so there is no stemmer and no dictionary. In scripts without spaces each character is
 //! a word, and a search for several finds them as a phrase.
