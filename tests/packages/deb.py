@@ -75,8 +75,15 @@ class TheDebianPackage(unittest.TestCase):
         self.inside(f"echo {PASSWORD} | runuser -u throng -- throng user add eve --password-stdin --data-dir /var/lib/throng/data")
         self.assertEqual(self.ready(), first)
 
-        # An upgrade restarts the node, and keeps the operator's settings.
+        # A package whose program cannot open the data fails, and leaves the node running.
         newer_package()
+        self.inside("cd /var/lib/throng/data; cp -p FORMAT /; sed -i '1s/[0-9]*$/999/' FORMAT")
+        refusal = self.inside("if dpkg --install /newer.deb 2>&1; then exit 1; fi")
+        self.assertIn("has format 999", refusal)
+        self.assertEqual(self.ready(), first)
+        self.inside("cp -p /FORMAT /var/lib/throng/data")
+
+        # An upgrade restarts the node, and keeps the operator's settings.
         self.inside("sed -i 's/^#listen/listen/' /etc/throng/throng.toml; apt-get install --yes --no-install-recommends /newer.deb")
         self.assertNotEqual(self.ready(), first)
         ada.server = "https://127.0.0.1:443"
