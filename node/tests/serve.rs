@@ -28,6 +28,7 @@ mod polls;
 mod proxies;
 mod push;
 mod reads;
+mod releases;
 mod rig;
 mod rights;
 mod roles;

@@ -70,9 +70,10 @@ fn run_with(command: &mut Command, input: Stdio) -> Said {
     Said { code, stdout, stderr }
 }
 
-/// Returns a command for `throng` without its environment variables.
+/// Returns a command for `throng` without its environment variables. `./x chaos upgrade` names another build.
 pub(crate) fn program() -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_throng"));
+    let mut command =
+        Command::new(std::env::var_os("THRONG_NEXT_BIN").unwrap_or(env!("CARGO_BIN_EXE_throng").into()));
     for name in ["THRONG_LOG", "THRONG_LOG_FORMAT", "THRONG_TOKEN", "THRONG_OPS_TOKEN"] {
         command.env_remove(name);
     }

@@ -75,7 +75,7 @@ fn upgrade(programs: &Programs, next: &Path, converting: &Path) -> Result<Value>
         let checked = String::from_utf8_lossy(&check.stderr);
         ensure!(
             !check.status.success() && checked.contains(reason),
-            "`config check` has not said so: {checked}"
+            "`config check` does not report it: {checked}"
         );
         converting.clone_into(&mut cluster.throng);
         cluster.spawn(node)?;

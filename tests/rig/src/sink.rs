@@ -29,10 +29,12 @@ impl Sink {
 
     /// The section of a node's settings that sends its push notifications here.
     pub fn push_settings(&self) -> String {
-        format!(
-            "[push]\nwebhook = \"http://{}/\"\nwebhook_secret = \"no one checks this signature\"\n",
-            self.address
-        )
+        format!("[push]\nwebhook = {:?}\nwebhook_secret = \"no one checks this signature\"\n", self.url())
+    }
+
+    /// The URL at which it takes requests.
+    pub fn url(&self) -> String {
+        format!("http://{}/", self.address)
     }
 
     /// The number of requests so far.

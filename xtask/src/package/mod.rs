@@ -74,6 +74,7 @@ fn build(level: u8) -> Result<()> {
     npm::build_sdk()?;
     let mut pack = npm::command(Path::new(npm::SDK));
     output_of(pack.args(["pack", "--silent", "--pack-destination"]).arg(&build.out))?;
+    notes(&build)?;
     let mut sums = String::new();
     for path in file::entries(FOLDER)? {
         sums += &format!("{}  {}\n", sha256(&path)?, name_of(&path));
@@ -81,6 +82,18 @@ fn build(level: u8) -> Result<()> {
     }
     println!("the programs need glibc {glibc} or later");
     file::write(build.out.join("SHA256SUMS"), sums)
+}
+
+/// Adds the release's OpenAPI document and its section of the changelog. A version without them is not ready for release.
+fn notes(build: &Build) -> Result<()> {
+    let advice = "see docs/internals/releasing.md";
+    let document = PathBuf::from(format!("tests/releases/{VERSION}/openapi.json"));
+    ensure!(document.exists(), "version {VERSION} is not recorded in tests/releases; {advice}");
+    copy(document, &build.out.join(format!("throng-{VERSION}-openapi.json")))?;
+    let changelog = file::read("CHANGELOG.md")?;
+    let section = changelog.split("\n## ").find(|section| section.split_whitespace().next() == Some(VERSION));
+    let section = section.with_context(|| format!("CHANGELOG.md has no section for {VERSION}; {advice}"))?;
+    file::write(build.out.join(format!("throng-{VERSION}-notes.md")), format!("## Throng {section}"))
 }
 
 fn chart(build: &Build) -> Result<()> {

@@ -5,6 +5,7 @@ mod stage;
 
 use serde_json::{Value, json};
 
+pub(crate) use self::stage::photo;
 use self::stage::{Caller, EARLY, RECENT, Stage};
 use crate::rig::wait;
 

@@ -40,7 +40,7 @@ fn text(value: &Value) -> String {
     value.as_str().map_or_else(|| value.to_string(), str::to_owned)
 }
 
-fn photo() -> Vec<u8> {
+pub(crate) fn photo() -> Vec<u8> {
     let mut bytes = Cursor::new(Vec::new());
     RgbImage::new(2, 2).write_to(&mut bytes, ImageFormat::Png).expect("it can be encoded");
     bytes.into_inner()

@@ -28,7 +28,7 @@ const GROUP: &str = "([A-Za-z0-9+/]{4})";
 const ONE_BYTE: &str = "[A-Za-z0-9+/][AQgw]==";
 const TWO_BYTES: &str = "[A-Za-z0-9+/]{2}[AEIMQUYcgkosw048]=";
 
-/// What no name may contain, except for the line feed (SPEC W-SET-3). The private characters above U+FFFF are missing, because
+/// The characters that no name may contain, except for the line feed (SPEC W-SET-3). The private characters above U+FFFF are missing, because
 /// dialects of regular expressions have no common way to write them.
 const CONTROLS: &str = r"\x00-\x09\x0b-\x1f\x7f-\x9f\u2028\u2029\u202d\u202e\ue000-\uf8ff";
 

@@ -26,7 +26,7 @@ const EMOJI: [(&str, &str); 16] = [
 /// Unicode's noncharacters, which are meant for such internal use.
 pub(super) const MENTION: char = '\u{fdd0}';
 
-/// Characters that are no markup within a URL, and their stand-ins during the conversion.
+/// Characters that are not markup within a URL, and their stand-ins during the conversion.
 const IN_URL: [(char, char); 3] = [('*', '\u{fdd1}'), ('~', '\u{fdd2}'), (':', '\u{fdd3}')];
 
 /// Whether a character has a meaning in this module, and must be removed from the input.

@@ -1,0 +1,207 @@
+//! This build against what each release has left in `tests/releases`: its data, its backup and its interfaces.
+
+mod interface;
+mod record;
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use tempfile::TempDir;
+use throng_rig::clock::FakeClock;
+use throng_rig::wait::{unix_ms, wait_for};
+use throng_rig::{file, process};
+
+use crate::channels::Person;
+use crate::integrations::text;
+use crate::path;
+use crate::polls::client::Pending;
+use crate::rig::{self, Node, PATIENCE};
+
+/// Fields of answers that change without any request: signed URLs, and the time at which they expire.
+const VOLATILE: [&str; 3] = ["url", "thumbnail_url", "expires"];
+
+/// The contents of `answers.json`.
+#[derive(Default, Serialize, Deserialize)]
+struct Answers {
+    /// The end of the recording, in Unix milliseconds.
+    made_ms: u64,
+    /// Access tokens by the name of their user.
+    tokens: BTreeMap<String, String>,
+    /// Bob's recovery key for encrypted chats.
+    recovery_key: String,
+    reads: Vec<Read>,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Read {
+    caller: String,
+    path: String,
+    answer: Value,
+}
+
+/// Returns the folders of all releases.
+fn releases() -> Vec<PathBuf> {
+    let all = file::entries(Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/releases"));
+    let folders = Vec::from_iter(all.expect("listed").into_iter().filter(|entry| entry.is_dir()));
+    assert!(!folders.is_empty());
+    folders
+}
+
+/// Adds each part of `old` that `new` lacks or has changed. Objects may have gained fields.
+fn compare(at: &str, old: &Value, new: &Value, changes: &mut Vec<String>) {
+    match (old, new) {
+        (Value::Object(old), Value::Object(new)) => {
+            for (name, old) in old {
+                match new.get(name) {
+                    None => changes.push(format!("{at}.{name} is missing")),
+                    Some(new) => compare(&format!("{at}.{name}"), old, new, changes),
+                }
+            }
+        }
+        (Value::Array(old), Value::Array(new)) if old.len() == new.len() => {
+            (0..old.len())
+                .for_each(|index| compare(&format!("{at}[{index}]"), &old[index], &new[index], changes));
+        }
+        _ if old == new => {}
+        _ => changes.push(format!("{at} was {old}, and is {new}")),
+    }
+}
+
+/// Runs a command of the terminal client, which must succeed.
+fn terminal(mut program: Command, node: &Node, words: &str, input: &str) -> String {
+    program.args(words.split(' ')).args(["--server", &node.websocket(), "--data-dir"]).arg(&node.data);
+    rig::chat(&mut program, input)
+}
+
+/// An unpacked copy of a release's data, with a clock that continues where the recording ended. Tokens, rules of retention
+/// and certificates therefore have the same age in every year.
+struct Unpacked {
+    dir: TempDir,
+    answers: Answers,
+    clock: FakeClock,
+}
+
+impl Unpacked {
+    fn new(release: &Path) -> Self {
+        let dir = tempfile::tempdir().expect("a directory");
+        let mut tar = Command::new("tar");
+        tar.args(["--extract", "--no-same-owner", "--file"]).arg(release.join("data.tar.gz"));
+        process::run(tar.arg("--directory").arg(dir.path())).expect("unpacked");
+        let answers: Answers = file::json(release.join("answers.json")).expect("readable");
+        let clock = FakeClock::new().expect("compiled");
+        clock.set_error((answers.made_ms as i64 - unix_ms() as i64) / 1_000 + 2).expect("set");
+        Self { dir, answers, clock }
+    }
+
+    fn run(&self, args: &[&str]) -> String {
+        let said = rig::run(self.clock.install(rig::program()).current_dir(&self.dir).args(args));
+        assert_eq!(said.code, Some(0), "{args:?}: {}", said.stderr);
+        said.stdout
+    }
+
+    /// Starts a node on one of the data directories, and checks that it has everything and goes on from there.
+    fn check(&self, name: &str) {
+        let data = self.dir.path().join(name);
+        self.run(&["config", "check", "--data-dir", name]);
+        let mut serve = self.clock.install(rig::serve(&data));
+        serve.arg("--config").arg(self.dir.path().join("throng.toml"));
+        let node = Node::spawn(serve, &data, &self.dir.path().join("scratch"));
+
+        // The search index of a restored node, and the inboxes of a killed one, need a moment.
+        let mut changes = Vec::new();
+        let is_equal = wait_for("the answers are the recorded ones", PATIENCE, || {
+            changes = self.changes(&node);
+            changes.is_empty().then_some(())
+        });
+        assert!(is_equal.is_ok(), "{name}:\n{}", changes.join("\n"));
+        let verified = node.operate(&["verify"]);
+        assert_eq!(verified.code, Some(0), "{name}: {}{}", verified.stdout, verified.stderr);
+        self.check_file(&node);
+
+        let bob = "--as=bob --device=00000000000000aa";
+        let run = |words: &str, input| terminal(self.clock.install(rig::program()), &node, words, input);
+        run(&format!("keys --recover {bob}"), &self.answers.recovery_key);
+        let history = run(&format!("history --with=alice --encrypted {bob}"), "");
+        assert!(history.contains(record::SECRET), "{name}: {history}");
+
+        let mut bob = Person::connect(&node.websocket(), "");
+        let login = bob.must("POST", "/v1/login", json!({"name": "bob", "password": record::PASSWORD}));
+        bob.token = text(&login["access_token"]).to_owned();
+        bob.id = text(&login["profile"]["id"]).to_owned();
+        let mut alice = self.person(&node, "alice");
+        let direct = alice.open(&bob);
+        let seq = crate::push::send(&mut alice, &direct, "after the upgrade");
+        assert_eq!(
+            bob.get(&format!("{direct}/events"))["events"].as_array().map(Vec::len),
+            Some(seq as usize)
+        );
+    }
+
+    fn person(&self, node: &Node, name: &str) -> Person {
+        Person::connect(&node.websocket(), &self.answers.tokens[name])
+    }
+
+    fn changes(&self, node: &Node) -> Vec<String> {
+        let mut changes = Vec::new();
+        for Read { caller, path, answer } in &self.answers.reads {
+            let (status, found) = self.person(node, caller).ask("GET", path, None);
+            assert_eq!(status, 200, "{caller}: {path}: {found}");
+            compare(path, answer, &found, &mut changes);
+        }
+        let is_volatile =
+            |change: &String| VOLATILE.iter().any(|name| change.contains(&format!(".{name} was ")));
+        changes.retain(|change| !is_volatile(change));
+        changes
+    }
+
+    fn check_file(&self, node: &Node) {
+        let read = self.answers.reads.iter().find(|read| read.path.ends_with("/files")).expect("a sent file");
+        let links = self.person(node, &read.caller).get(&read.path);
+        let url = links["files"][0]["url"].as_str().expect("a URL");
+        let (status, bytes) = Pending::get(&node.websocket(), "", url).finish();
+        assert_eq!(status, 200);
+        image::load_from_memory(&bytes).expect("the photo is intact");
+    }
+
+    fn check_backup(&self) {
+        self.run(&["backup", "check", "backups", "--secret=secret"]);
+        self.run(&["restore", "backups", "--secret=secret", "--keep-logins", "--data-dir=restored"]);
+        self.check("restored");
+    }
+}
+
+#[test]
+fn the_rows_of_a_stopped_node_of_every_release_are_kept() {
+    releases().iter().for_each(|release| Unpacked::new(release).check("stopped"));
+}
+
+#[test]
+fn the_log_of_a_killed_node_of_every_release_is_applied() {
+    releases().iter().for_each(|release| Unpacked::new(release).check("killed"));
+}
+
+#[test]
+fn the_backup_of_every_release_is_restored() {
+    releases().iter().for_each(|release| Unpacked::new(release).check_backup());
+}
+
+#[test]
+fn the_version_and_the_status_name_the_commit_and_the_data_format() {
+    let version = rig::throng(&["--version"]).stdout;
+    let build = version.trim().strip_prefix("throng ").expect("the name");
+    let head = process::output_of(Command::new("git").args(["rev-parse", "--short=8", "HEAD"]));
+    let commit = head.as_deref().map_or("unknown", str::trim);
+    assert!(build.starts_with(&format!("{} (commit {commit}", env!("CARGO_PKG_VERSION"))), "{build}");
+
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &["--shards", "1"]);
+    assert!(node.operate(&["status"]).stdout.contains(&format!("version   {build}\n")));
+    let format = file::read(dir.path().join("FORMAT")).expect("formatted");
+    let format = format.lines().next().and_then(|title| title.strip_prefix("throng data ")).expect("a title");
+    assert!(build.ends_with(&format!(", data format {format})")), "{build}");
+    let checked = rig::throng(&["config", "check", "--data-dir", path(dir.path())]).stdout;
+    assert!(checked.ends_with(&format!("has format {format}, and this program can open it\n")), "{checked}");
+}
