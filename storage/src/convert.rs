@@ -1,13 +1,16 @@
 //! Converts a data directory to the present data format (decision 0146).
 //!
 //! ```text
-//!   copy state/ to state.27/ ──► convert the copy ──► replace FORMAT ──► remove state/ ──► rename state.27/ to state/
-//!   └──── the previous program opens the directory ────┘└───────── the new program opens the directory ─────────┘
+//!   copy the files of state/ ──► convert ──► replace ──► remove the ──► rename the copy ──► move its files
+//!   to state/converting-to-27/   the copy    FORMAT      old files      to converted-to-27/  up to state/
+//!   └─ the previous program opens it ────┘   └─────────── the new program opens the directory ───────────┘
 //! ```
 //!
+//! Everything happens within `state`, because it may be a mount point or a link to another disk.
 //! The copy shares the table files through hard links, because RocksDB never changes them. It therefore needs disk space
 //! only for the rows that the conversion writes.
 
+use std::ffi::OsString;
 use std::fs::{self, File};
 use std::io;
 use std::path::{Path, PathBuf};
@@ -37,14 +40,23 @@ const _: () = assert!(
     "every data format needs a conversion from the one before"
 );
 
-/// Returns the folder that has the state store in the given format. It is `state`, except at the end of a conversion.
-pub fn state_dir(dir: &Path, format: &Format) -> PathBuf {
-    let copy = copy_dir(dir, format.version);
-    if copy.exists() { copy } else { dir.join(STATE_DIR) }
+/// The name of the copy, followed by its format, while the old files exist.
+const CONVERTING: &str = "converting-to-";
+
+/// The name of the copy while its files move into their place.
+const CONVERTED: &str = "converted-to-";
+
+/// The name of the new FORMAT file until the conversion takes effect.
+const NEXT_FORMAT: &str = "FORMAT.next";
+
+/// Whether the state store can be read only after [`open`](crate::open) has converted it, or has completed its conversion.
+pub fn needs_conversion(dir: &Path, format: &Format) -> bool {
+    let has = |name| copy_dir(dir, name, format.version).exists();
+    format.version < FORMAT_VERSION || has(CONVERTING) || has(CONVERTED)
 }
 
-fn copy_dir(dir: &Path, version: u32) -> PathBuf {
-    dir.join(format!("{STATE_DIR}.{version}"))
+fn copy_dir(dir: &Path, name: &str, version: u32) -> PathBuf {
+    dir.join(STATE_DIR).join(format!("{name}{version}"))
 }
 
 /// Completes or discards an interrupted conversion, and then applies the conversions that the directory lacks. The caller
@@ -53,11 +65,12 @@ fn copy_dir(dir: &Path, version: u32) -> PathBuf {
 /// # Errors
 /// [`OpenError::Conversion`] if the directory still has its old format, which the previous program can open.
 pub(crate) fn convert(dir: &Path, format: Format, conversions: &[Conversion]) -> Result<Format, OpenError> {
-    settle(dir, format.version)?;
     let state = dir.join(STATE_DIR);
     if !state.is_dir() {
         return Err(OpenError::Incomplete { path: state });
     }
+    let settle = |version| settle(dir, version).doing("complete the conversion in", &state);
+    settle(format.version)?;
     let from = format.version;
     let missing = &conversions[(from - FORMAT_VERSION_MIN) as usize..];
     if missing.is_empty() {
@@ -70,53 +83,68 @@ pub(crate) fn convert(dir: &Path, format: Format, conversions: &[Conversion]) ->
         "converting the data directory; afterwards, the previous program cannot open it"
     );
     let format = Format { version: to, ..format };
-    let copy = copy_dir(dir, to);
-    if let Err(why) = prepare(dir, &copy, &format, missing) {
-        let _ = remove_dir(&copy); // otherwise the next start of either program removes it
+    if let Err(why) = prepare(dir, &format, missing) {
+        let _ = settle(from); // otherwise the next start of either program removes the copy
         return Err(OpenError::Conversion { dir: dir.to_owned(), from, to, why: why.to_string() });
     }
-    rename_synced(&copy.join(FORMAT), &dir.join(FORMAT)).doing("replace", &dir.join(FORMAT))?;
-    settle(dir, to)?;
+    rename_synced(&dir.join(NEXT_FORMAT), &dir.join(FORMAT)).doing("replace", &dir.join(FORMAT))?;
+    settle(to)?;
     tracing::info!(from, to, "converted the data directory");
     Ok(format)
 }
 
-/// Makes a durable, converted copy of the state store, with the new FORMAT file in it.
-fn prepare(dir: &Path, copy: &Path, format: &Format, conversions: &[Conversion]) -> io::Result<()> {
-    fs::create_dir(copy)?;
-    for entry in fs::read_dir(dir.join(STATE_DIR))? {
-        let entry = entry?;
-        let to = copy.join(entry.file_name());
+/// Makes a durable, converted copy of the state store, and the new FORMAT file.
+fn prepare(dir: &Path, format: &Format, conversions: &[Conversion]) -> io::Result<()> {
+    let state = dir.join(STATE_DIR);
+    let copy = copy_dir(dir, CONVERTING, format.version);
+    fs::create_dir(&copy)?;
+    for name in files_in(&state)? {
+        let [from, to] = [&state, &copy].map(|folder| folder.join(&name));
         let is_table = to.extension().is_some_and(|extension| extension == "sst");
         // Some file systems have no hard links.
-        if !is_table || fs::hard_link(entry.path(), &to).is_err() {
-            fs::copy(entry.path(), &to)?;
+        if !is_table || fs::hard_link(&from, &to).is_err() {
+            fs::copy(&from, &to)?;
             File::open(&to)?.sync_all()?;
         }
     }
-    conversions.iter().try_for_each(|conversion| conversion(copy)).map_err(io::Error::other)?;
-    write_synced(&copy.join(FORMAT), format.text().as_bytes())?;
-    sync_dir(copy)?;
-    sync_dir(dir)
+    conversions.iter().try_for_each(|conversion| conversion(&copy)).map_err(io::Error::other)?;
+    sync_dir(&copy)?;
+    sync_dir(&state)?;
+    write_synced(&dir.join(NEXT_FORMAT), format.text().as_bytes())
 }
 
-/// Puts the copy that FORMAT names in the place of the old state store, and removes copies in other formats.
-fn settle(dir: &Path, version: u32) -> Result<(), OpenError> {
-    for entry in fs::read_dir(dir).doing("list", dir)? {
-        let copy = entry.doing("list", dir)?.path();
-        let number = copy.extension().and_then(|number| number.to_str()?.parse().ok());
-        match number.filter(|number| copy == copy_dir(dir, *number)) {
-            Some(number) if number == version => {
-                let state = dir.join(STATE_DIR);
-                sync_dir(dir).doing("sync", dir)?; // FORMAT must be durable before the old rows are removed
-                remove_dir(&state).doing("remove", &state)?;
-                rename_synced(&copy, &state).doing("rename", &copy)?;
-            }
-            Some(_) => remove_dir(&copy).doing("remove", &copy)?,
-            None => {}
+/// Puts the copy in the format that FORMAT names in the place of the old files, and removes copies in other formats. Every
+/// step can be repeated.
+fn settle(dir: &Path, version: u32) -> io::Result<()> {
+    let state = dir.join(STATE_DIR);
+    let [converting, converted] = [CONVERTING, CONVERTED].map(|name| copy_dir(dir, name, version));
+    if converting.exists() {
+        sync_dir(dir)?; // FORMAT must be durable before the old rows are removed
+        files_in(&state)?.iter().try_for_each(|name| fs::remove_file(state.join(name)))?;
+        sync_dir(&state)?;
+        rename_synced(&converting, &converted)?;
+    }
+    if converted.exists() {
+        files_in(&converted)?
+            .iter()
+            .try_for_each(|name| fs::rename(converted.join(name), state.join(name)))?;
+        sync_dir(&state)?;
+        fs::remove_dir(&converted)?;
+    }
+    for entry in fs::read_dir(&state)? {
+        let entry = entry?;
+        if entry.file_name().to_string_lossy().starts_with(CONVERTING) {
+            remove_dir(&entry.path())?;
         }
     }
-    Ok(())
+    let next_format = dir.join(NEXT_FORMAT);
+    if next_format.exists() { fs::remove_file(next_format) } else { Ok(()) }
+}
+
+/// Lists the files of RocksDB. It has no folders, so any folder is a copy or belongs to the file system.
+fn files_in(folder: &Path) -> io::Result<Vec<OsString>> {
+    let entries = fs::read_dir(folder)?.collect::<io::Result<Vec<_>>>()?;
+    Ok(entries.iter().filter(|entry| !entry.path().is_dir()).map(fs::DirEntry::file_name).collect())
 }
 
 #[cfg(test)]
@@ -153,18 +181,24 @@ mod tests {
         [CONVERSIONS, &[conversion]].concat()
     }
 
+    fn has_remains(dir: &Path) -> bool {
+        [copy_dir(dir, CONVERTING, NEXT), copy_dir(dir, CONVERTED, NEXT), dir.join(NEXT_FORMAT)]
+            .iter()
+            .any(|it| it.exists())
+    }
+
     #[track_caller]
     fn assert_is_old(dir: &Path) {
         let state = open(dir).expect("the previous program opens it").state;
         assert_eq!(state.get(Table::Events, &ROW), Ok(Some(ROW)));
-        assert!(!copy_dir(dir, NEXT).exists());
+        assert!(!has_remains(dir));
     }
 
     #[track_caller]
     fn assert_is_new(dir: &Path) {
         assert!(matches!(open(dir), Err(OpenError::OtherVersion { found: NEXT, .. })));
         assert_eq!(next_format::event(&dir.join(STATE_DIR), &ROW).as_deref(), Some(&*ROW));
-        assert!(!copy_dir(dir, NEXT).exists());
+        assert!(!has_remains(dir));
     }
 
     #[test]
@@ -177,34 +211,54 @@ mod tests {
     }
 
     #[test]
+    fn a_conversion_keeps_a_link_to_another_disk_and_the_copies_of_an_operator() {
+        let (dir, format) = filled();
+        let dir = dir.path();
+        let disk = tempfile::tempdir().expect("a directory");
+        fs::rename(dir.join(STATE_DIR), disk.path().join("rows")).expect("moved");
+        std::os::unix::fs::symlink(disk.path().join("rows"), dir.join(STATE_DIR)).expect("linked");
+        let others = [format!("state.{NEXT}"), "state.20270104".into(), "state/lost+found".into()]
+            .map(|name| dir.join(name));
+        others.iter().try_for_each(fs::create_dir).expect("created");
+        convert(dir, format, &with(next_format::convert)).expect("converted");
+        assert_is_new(dir);
+        assert!(dir.join(STATE_DIR).is_symlink() && others.iter().all(|other| other.exists()));
+    }
+
+    #[test]
     fn a_conversion_that_meets_a_full_disk_leaves_the_directory_to_the_previous_program() {
         let (dir, format) = filled();
         let fails = |copy: &Path| next_format::convert(copy).and(Err(StateError("No space left".into())));
         let error = convert(dir.path(), format, &with(fails)).expect_err("it fails").to_string();
         assert!(error.contains("No space left") && error.contains("previous program"), "{error}");
-        assert!(!copy_dir(dir.path(), NEXT).exists(), "the space is free again");
+        assert!(!has_remains(dir.path()), "the space is free again");
         assert_is_old(dir.path());
     }
 
     #[test]
     fn a_conversion_that_is_killed_after_any_step_is_discarded_or_completed() {
-        for steps in 0..4 {
+        for steps in 0..=6 {
             let (dir, old) = filled();
             let dir = dir.path();
             let new = Format { version: NEXT, ..old.clone() };
-            let copy = copy_dir(dir, NEXT);
-            let rest: [&dyn Fn() -> io::Result<()>; 3] = [
-                &|| fs::rename(copy.join(FORMAT), dir.join(FORMAT)),
-                &|| fs::remove_file(dir.join("state/CURRENT")),
-                &|| fs::remove_dir_all(dir.join(STATE_DIR)),
+            let state = dir.join(STATE_DIR);
+            let [converting, converted] = [CONVERTING, CONVERTED].map(|name| copy_dir(dir, name, NEXT));
+            let move_up = |name: &OsString| fs::rename(converted.join(name), state.join(name));
+            let rest: [&dyn Fn() -> io::Result<()>; 6] = [
+                &|| fs::rename(dir.join(NEXT_FORMAT), dir.join(FORMAT)),
+                &|| fs::remove_file(state.join("CURRENT")),
+                &|| files_in(&state)?.iter().try_for_each(|name| fs::remove_file(state.join(name))),
+                &|| fs::rename(&converting, &converted),
+                &|| move_up(&"CURRENT".into()),
+                &|| files_in(&converted)?.iter().try_for_each(move_up),
             ];
-            prepare(dir, &copy, &new, &[next_format::convert]).expect("prepared");
+            prepare(dir, &new, &[next_format::convert]).expect("prepared");
             rest[..steps].iter().try_for_each(|step| step()).expect("done");
             if steps == 0 {
                 assert_is_old(dir);
             }
             let found = if steps == 0 { old } else { new };
-            assert_eq!(state_dir(dir, &found) == copy, steps > 0);
+            assert_eq!(needs_conversion(dir, &found), steps > 0);
             convert(dir, found, &with(next_format::convert)).expect("the new program opens it");
             assert_is_new(dir);
         }

@@ -40,7 +40,7 @@ mod state;
 mod version;
 
 pub use background::yield_to_loops;
-pub use convert::state_dir;
+pub use convert::needs_conversion;
 pub use error::OpenError;
 pub use floor::{Floor, fsync_floor};
 pub use flush::{FlushPolicy, Flusher};

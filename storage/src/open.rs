@@ -16,7 +16,7 @@ use std::sync::Arc;
 use throng_storage_core::log::{Generation, LogId, SegmentHeader, limits};
 use throng_wire::ids::{Epoch, NodeId};
 
-use crate::convert::{CONVERSIONS, STATE_DIR, convert, state_dir};
+use crate::convert::{CONVERSIONS, STATE_DIR, convert};
 use crate::durable::{remove_dir, rename_synced, sync_dir, write_synced};
 use crate::error::{Doing, OpenError};
 use crate::format::{FORMAT, FORMATTING, Format, read_format};
@@ -127,7 +127,7 @@ pub fn check(dir: &Path, options: &OpenOptions) -> Result<Option<Format>, OpenEr
         };
     };
     check_owner(dir, &format, options)?;
-    match [dir.join(LOG_DIR), state_dir(dir, &format)].into_iter().find(|part| !part.is_dir()) {
+    match [LOG_DIR, STATE_DIR].map(|part| dir.join(part)).into_iter().find(|part| !part.is_dir()) {
         Some(path) => Err(OpenError::Incomplete { path }),
         None => Ok(Some(format)),
     }

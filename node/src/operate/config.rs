@@ -54,15 +54,15 @@ fn check(args: &ServeArgs, check_data: CheckData) -> Result<String, Failure> {
     for (name, app) in config.push.apps.iter().filter(|_| config.roles.router || config.roles.push) {
         throng_push::App::load(name, app).map_err(|error| Failure::Config(error.to_string()))?;
     }
+    let mut text = String::from("the settings are valid\n");
+    if config.roles.router && !args.awaits_restore(&config.data_dir) {
+        text += &(check_data(config, tls.as_ref())? + "\n");
+    }
     if args.config.is_none() {
         errln!("warning: no file was checked; name it with --config");
     }
     for sentence in environment::near_misses() {
         errln!("warning: {sentence}");
-    }
-    let mut text = String::from("the settings are valid\n");
-    if config.roles.router && !args.awaits_restore(&config.data_dir) {
-        text += &(check_data(config, tls.as_ref())? + "\n");
     }
     Ok(text)
 }

@@ -8,7 +8,7 @@ use std::path::Path;
 use throng_observability::calendar;
 use throng_router_core::{applied, history};
 use throng_runtime::{outln, raise_nofile_limit};
-use throng_storage::{FORMAT_VERSION, RocksState, TableFiles, read_format, state_dir};
+use throng_storage::{FORMAT_VERSION, RocksState, TableFiles, needs_conversion, read_format};
 use throng_wire::ClusterId;
 
 use crate::cli::db::DbCommand;
@@ -27,12 +27,12 @@ pub(crate) fn run(DbCommand::Inspect { data_dir: dir }: DbCommand) -> Result<(),
     let created = calendar::timestamp(format.created_ms);
     outln!("{} shards, epoch {}, format {}, created {created}", format.shards, format.epoch, format.version);
     print_parts(&dir).map_err(|error| Failure::runtime(format!("cannot list {}", dir.display()), error))?;
-    if format.version < FORMAT_VERSION {
+    if needs_conversion(&dir, &format) {
         let reason = format!("they can be read after a node has converted them to format {FORMAT_VERSION}");
         return Err(Failure::runtime("the tables have an older data format", reason));
     }
     raise_nofile_limit(); // all files of the state store are opened
-    print_state(&state_dir(&dir, &format), format.shards).map_err(|error| Failure::Runtime(error.to_string()))
+    print_state(&dir.join("state"), format.shards).map_err(|error| Failure::Runtime(error.to_string()))
 }
 
 fn print_parts(dir: &Path) -> io::Result<()> {

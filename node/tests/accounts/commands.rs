@@ -71,8 +71,10 @@ fn a_disabled_account_and_an_old_password_lose_their_sessions_and_logins() {
     let dir = tempfile::tempdir().expect("a directory");
     manage(&start(dir.path(), ""));
     let audit = audit_log(&dir.path().join("data"));
-    for command in ["disable", "list", "enable", "password", "logout"] {
-        assert!(audit.contains(&format!(r#""command":"{command}""#)), "{command} is not in {audit}");
+    for command in
+        ["admin disable", "people?cursor=", "admin enable", "admin password", r#""command":"logout""#]
+    {
+        assert!(audit.contains(command), "{command} is not in {audit}");
     }
 }
 

@@ -4,6 +4,8 @@ mod interface;
 mod record;
 
 use std::collections::BTreeMap;
+use std::fs::{self, Permissions};
+use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -16,9 +18,9 @@ use throng_rig::{file, process};
 
 use crate::channels::Person;
 use crate::integrations::text;
-use crate::path;
 use crate::polls::client::Pending;
 use crate::rig::{self, Node, PATIENCE};
+use crate::{assert_refused, path};
 
 /// Fields of answers that change without any request: signed URLs, and the time at which they expire.
 const VOLATILE: [&str; 3] = ["url", "thumbnail_url", "expires"];
@@ -90,6 +92,12 @@ impl Unpacked {
         let mut tar = Command::new("tar");
         tar.args(["--extract", "--no-same-owner", "--file"]).arg(release.join("data.tar.gz"));
         process::run(tar.arg("--directory").arg(dir.path())).expect("unpacked");
+        // Within one boot of a machine, a node does not follow a clock that goes back.
+        let boot = file::read("/proc/sys/kernel/random/boot_id").expect("readable");
+        for stored in ["killed/CLOCK", "stopped/CLOCK"].map(|name| dir.path().join(name)) {
+            let text = file::read(&stored).expect("readable").replace(boot.trim(), "an earlier boot");
+            file::write(stored, text).expect("written");
+        }
         let answers: Answers = file::json(release.join("answers.json")).expect("readable");
         let clock = FakeClock::new().expect("compiled");
         clock.set_error((answers.made_ms as i64 - unix_ms() as i64) / 1_000 + 2).expect("set");
@@ -204,4 +212,33 @@ fn the_version_and_the_status_name_the_commit_and_the_data_format() {
     assert!(build.ends_with(&format!(", data format {format})")), "{build}");
     let checked = rig::throng(&["config", "check", "--data-dir", path(dir.path())]).stdout;
     assert!(checked.ends_with(&format!("has format {format}, and this program can open it\n")), "{checked}");
+}
+
+#[test]
+fn the_check_finds_a_missing_database_and_files_of_another_user() {
+    let unpacked = Unpacked::new(&releases()[0]);
+    let data = unpacked.dir.path().join("stopped");
+    // Root may use every file, unless it gives up that capability.
+    let check = || {
+        let mut command = Command::new("setpriv");
+        command.args(
+            rustix::process::geteuid().is_root().then_some("--bounding-set=-dac_override,-dac_read_search"),
+        );
+        rig::run(command.arg(rig::program().get_program()).args([
+            "config",
+            "check",
+            "--data-dir",
+            path(&data),
+        ]))
+    };
+    assert_eq!(check().code, Some(0));
+    for name in ["log/0000000001.log", "state/CURRENT", "keys/token.pk8", "accounts.sqlite"] {
+        let set_mode =
+            |mode| fs::set_permissions(data.join(name), Permissions::from_mode(mode)).expect("set");
+        set_mode(0o200);
+        assert_refused(&check(), 1, &[name, "Permission denied", "chown"]);
+        set_mode(0o600);
+    }
+    fs::remove_file(data.join("accounts.sqlite")).expect("removed");
+    assert_refused(&check(), 1, &["accounts.sqlite is missing"]);
 }

@@ -1,5 +1,6 @@
 //! The roles of a process, and the connections between them.
 
+mod access;
 pub(crate) mod acme;
 pub(crate) mod claim;
 pub(crate) mod discovery;

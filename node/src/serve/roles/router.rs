@@ -18,12 +18,13 @@ use throng_router_core::{Fatal, Pressure, Recovered, RouterConfig, history};
 use throng_runtime::tls::PeerTls;
 use throng_runtime::{Clock, PeerAddress, raise_nofile_limit};
 use throng_storage::{
-    FORMAT_VERSION, Format, LogReader, OpenError, OpenOptions, Opened, RocksState, SpaceWatch, read_format,
-    state_dir,
+    FORMAT_VERSION, Format, LogReader, OpenError, OpenOptions, Opened, RocksState, SpaceWatch,
+    needs_conversion, read_format,
 };
 use throng_storage_core::groups::{GroupsConfig, RaftGroups};
 use throng_wire::NodeId;
 
+use super::access;
 use super::push::PushRole;
 use super::workers::Workers;
 use crate::error::Failure;
@@ -85,6 +86,10 @@ impl RouterRole {
         // Before the data directory is touched. No one would answer on it while the node joins.
         drop(bind(config.peer_listen)?);
         let found = read_format(&config.data_dir).map_err(refused)?;
+        // After a conversion, the previous program could no longer take over from a start that fails.
+        if found.as_ref().is_some_and(|format| needs_conversion(&config.data_dir, format)) {
+            access::check(config)?;
+        }
         let drawn = drawn_id(config)?;
         let introduce = |config: &Config, join| introduction(config, tls.as_ref(), [client, Some(ops)], join);
         let enrolled = match drawn {
@@ -293,14 +298,15 @@ pub(crate) fn check_data(mut config: Config, tls: Option<&PeerTls>) -> Result<St
     let Some(format) = throng_storage::check(&dir, &options).map_err(refused)? else {
         return Ok(format!("{} has no data yet", dir.display()));
     };
+    access::check(&config)?;
     let has = format!("the data in {} has format {}", dir.display(), format.version);
-    if format.version < FORMAT_VERSION {
+    if needs_conversion(&dir, &format) {
         return Ok(format!(
             "{has}; the next start converts it to format {FORMAT_VERSION}, which the previous program cannot open"
         ));
     }
     raise_nofile_limit(); // all files of the state store are opened
-    let state = RocksState::open_read_only(&state_dir(&dir, &format));
+    let state = RocksState::open_read_only(&dir.join("state"));
     let copies = state.map_err(Fatal::from).and_then(|state| history::copies(&state, format.shards));
     copies.map_err(|error| Failure::runtime(format!("cannot open the data in {}", dir.display()), error))?;
     Ok(format!("{has}, and this program can open it"))
