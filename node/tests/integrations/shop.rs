@@ -1,14 +1,15 @@
 //! A shop with a seller and two customers, on a server with the limits of a public one.
 
 use serde_json::{Value, json};
+use throng_client::mint::Minter;
 use throng_client::{Client, ClientOptions, Error};
 use throng_rig::http;
 use throng_wire::frame::Open;
-use throng_wire::{Attributes, Code, Content};
+use throng_wire::{Attributes, Code, Content, DeviceId, Tenant};
 
 use super::{id_of, minted, text};
 use crate::channels::Person;
-use crate::polls::client::Pending;
+use crate::people::erasure::download_with;
 use crate::rig::{Node, wait};
 use crate::search::start;
 
@@ -88,11 +89,9 @@ async fn a_customer_sees_the_seller_but_can_neither_see_nor_reach_another_custom
     assert!(matches!(session.ask(open).await, Err(Error::Refused(Code::FORBIDDEN, _))));
 
     eve.must("PUT", &format!("/v1/me/contacts/{}", ann.id), Value::Null);
-    let export =
-        Pending::get(&shop.node.websocket(), &shop.backend.token, "/v1/service/users/sub:eve/export");
-    let mut archive = zip::ZipArchive::new(std::io::Cursor::new(export.finish().1)).expect("an archive");
-    let account: Value =
-        serde_json::from_reader(archive.by_name("account.json").expect("there")).expect("JSON");
+    let authorization = format!("Authorization: Bearer {}\r\n", shop.backend.token);
+    let export = download_with(&shop.node, "/v1/service/users/sub:eve/export", &authorization);
+    let account: Value = serde_json::from_str(&export["account.json"]).expect("JSON");
     assert_eq!(account["contacts"], json!([{"id": ann.id}]), "a guessed id leads to no name");
 
     let mut trusted = user_of(&shop.node, &mut shop.backend, json!({"subject": "seller", "may_add": true}));
@@ -121,6 +120,21 @@ fn a_webhook_has_its_name_and_a_backend_downloads_with_its_token() {
     let seq = eve.must("POST", &format!("{order}/messages"), json!({"files": [file]}))["seq"].take();
     let links = shop.backend.get(&format!("{order}/messages/{seq}/files"));
     assert_eq!(shop.backend.get(text(&links["files"][0]["url"])), "receipt");
+}
+
+#[test]
+fn no_token_works_while_its_user_is_being_erased() {
+    let mut shop = Shop::start("");
+    let mut eve = shop.user("eve");
+    shop.backend.must("POST", "/v1/service/users/sub:eve/erasure", Value::Null);
+    wait("the job has begun", || (eve.status("GET", "/v1/me", Value::Null) == 401).then_some(()));
+    let wishes = json!({"subject": "eve", "device": "00000000000000bb"});
+    assert_eq!(shop.backend.status("POST", "/v1/service/tokens", wishes), 403);
+    // A backend that signs its own tokens cannot be refused, and its clock may be ahead.
+    let minter = Minter::from_file(&shop.node.keys().join("token.pk8")).expect("the node created it");
+    let token =
+        minter.for_tenant(Tenant(7)).mint("eve", DeviceId(9), throng_runtime::unix_millis() / 1_000 + 3, 600);
+    assert_eq!(Person::connect(&shop.node.websocket(), &token).status("GET", "/v1/me", Value::Null), 401);
 }
 
 /// SPEC W-AUTH-9.
@@ -175,7 +189,7 @@ fn check_customers(settings: &str) {
     let mut shop = Shop::start(settings);
     let [mut seller, mut eve] = ["seller", "eve"].map(|subject| shop.user(subject));
     let order = shop.order(&eve);
-    check_records(&mut shop, &mut seller, &eve);
+    check_records(&mut shop, &seller, &eve);
     eve.must("PATCH", "/v1/me/settings", json!({"app": {"language": "de"}}));
     let mut namesake = user_of(&shop.node, &mut shop.rival, json!({"subject": "eve"}));
     assert_eq!(
@@ -224,7 +238,7 @@ fn check_customers(settings: &str) {
 }
 
 /// A backend finds its channels by its own ids and data, and no other backend does.
-fn check_records(shop: &mut Shop, seller: &mut Person, customer: &Person) {
+fn check_records(shop: &mut Shop, seller: &Person, customer: &Person) {
     let orders = [(); 2].map(|()| shop.order(customer));
     let [first, second] =
         orders.each_ref().map(|order| format!("/v1/service/channels/{}/record", id_of(order)));
@@ -241,6 +255,6 @@ fn check_records(shop: &mut Shop, seller: &mut Person, customer: &Person) {
     assert_eq!(found(&mut shop.rival, "name=state&value=open"), json!([]));
     assert_eq!(shop.rival.status("PUT", &first, record("mine")), 404);
     assert_eq!(shop.backend.status("PUT", &first, json!({"data": {"": "order 3"}})), 422);
-    seller.must("DELETE", &orders[1], Value::Null);
+    assert_eq!(shop.backend.ask_with("DELETE", &orders[1], &[("Throng-User", &seller.id)], None).0, 204);
     assert_eq!(found(&mut shop.backend, "name=state&value=open"), json!([stored]));
 }

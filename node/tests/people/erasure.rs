@@ -47,11 +47,16 @@ impl Person {
 
 /// Returns the files of an export by their names.
 fn download(node: &Node, path: &str) -> BTreeMap<String, String> {
+    download_with(node, path, "")
+}
+
+/// Like [`download`], with further header lines.
+pub(crate) fn download_with(node: &Node, path: &str, fields: &str) -> BTreeMap<String, String> {
     // In this version of HTTP, the body has no chunks.
     let mut stream = TcpStream::connect(node.websocket()).expect("it listens");
     let mut bytes = Vec::new();
     stream.set_read_timeout(Some(rig::PATIENCE)).expect("a socket");
-    write!(stream, "GET {} HTTP/1.0\r\nHost: x\r\n\r\n", path.trim())
+    write!(stream, "GET {} HTTP/1.0\r\nHost: x\r\n{fields}\r\n", path.trim())
         .and_then(|()| stream.read_to_end(&mut bytes))
         .expect("an answer");
     let body = bytes.windows(4).position(|bytes| bytes == b"\r\n\r\n").expect("a head") + 4;

@@ -1,6 +1,6 @@
 //! Admins, invitations, reports, retention, and a person's data. OpenID Connect is tested in the app's browser tests.
 
-mod erasure;
+pub(crate) mod erasure;
 mod matrix;
 mod restore;
 mod team;

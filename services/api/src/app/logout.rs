@@ -55,6 +55,12 @@ impl App {
         patiently(|| self.revoke_issued(tenant, service, None, Duration::from_secs(u32::MAX.into()))).await
     }
 
+    /// Revokes all tokens of a user for good, also those that are issued later.
+    pub(crate) async fn revoke_future_tokens(&self, tenant: Tenant, user: UserId) -> Result<(), Problem> {
+        let revocation = Revocation { devices: None, issued_before_s: u32::MAX };
+        self.revoke(tenant, user, revocation, Duration::from_secs(u32::MAX.into())).await.map(drop)
+    }
+
     /// Ends all logins of an account and the keys of its bots, refuses new logins, and removes its photo.
     pub(crate) async fn disable(self: &Arc<Self>, user: UserId) -> Result<(), Problem> {
         let store = self.store().await?;

@@ -355,11 +355,11 @@ impl App {
             .await
     }
 
-    /// Checks that a service does not act for a user who was erased. Its messages would outlast the erasure.
+    /// Checks that a service does not act for a user who is erased, or is being erased. Its messages would outlast the erasure.
     pub(crate) async fn check_not_erased(&self, acting: Bearer) -> Result<(), Problem> {
         let erased = || Problem::new(Code::FORBIDDEN, "This user was erased. Use a new subject.");
-        // No logout covers a token from the future.
-        self.check_token(Bearer { issued_s: u32::MAX, ..acting }, erased).await
+        // Only an erasure revokes a token from the future.
+        self.check_token(Bearer { issued_s: u32::MAX - 1, ..acting }, erased).await
     }
 
     async fn check_token(&self, bearer: Bearer, revoked: fn() -> Problem) -> Result<(), Problem> {

@@ -155,6 +155,8 @@ async fn erase(person: &Caller, Erasure { of, is_listed, scan }: Erasure) -> Res
     let mut scan = Scan::parse(&scan);
     let text = |scan: Option<Scan>| scan.map(|it| it.to_string()).unwrap_or_default();
     if !is_listed {
+        // A client whose session ends fetches a new token at once, and what it wrote then would stay.
+        app.revoke_future_tokens(tenant, user).await?;
         match tenant {
             ACCOUNTS_TENANT => app.disable(user).await?,
             _ => app.end_all_logins(tenant, user).await?,
