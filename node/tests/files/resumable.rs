@@ -163,3 +163,14 @@ fn a_post_stands_for_a_patch_if_it_says_so() {
     assert_eq!([post(&headers[..3]), post(&headers)], [405, 204]);
     assert_eq!(chat.offset(&chat.node, &upload), 2);
 }
+
+#[test]
+fn a_piece_or_a_compressed_body_is_not_stored_as_the_file() {
+    let chat = Chat::start();
+    let line = format!("POST {}/files", chat.channel);
+    let headers = ["Content-Range: bytes 0-1/100", "Content-Encoding: gzip", "Content-Encoding: identity"];
+    assert_eq!(
+        headers.map(|header| request(&chat.node, &chat.alice.token, &line, &[header], b"ab").status),
+        [400, 400, 201]
+    );
+}

@@ -61,7 +61,10 @@ pub(crate) async fn read_body(body: Body) -> Result<Bytes, Problem> {
 
 fn refuse_body(rejection: &JsonRejection) -> Problem {
     match rejection.status() {
-        StatusCode::PAYLOAD_TOO_LARGE => Problem::new(Code::BODY_TOO_LARGE, "The body is too long."),
+        StatusCode::PAYLOAD_TOO_LARGE => Problem::new(
+            Code::BODY_TOO_LARGE,
+            "The body is too long. Shorten it, or upload it as a file with POST.",
+        ),
         StatusCode::UNSUPPORTED_MEDIA_TYPE => {
             let problem =
                 Problem::new(Code::UNSUPPORTED, "Send the body with Content-Type: application/json.");

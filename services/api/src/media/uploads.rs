@@ -58,6 +58,14 @@ pub(crate) async fn upload_file(
     let channel = id(&channel)?;
     let kind = headers.get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok()).unwrap_or_default();
     let is_form = kind.to_ascii_lowercase().starts_with("multipart/form-data");
+    // The stored file would be a piece, or compressed.
+    if headers.contains_key(header::CONTENT_RANGE)
+        || headers.get(header::CONTENT_ENCODING).is_some_and(|it| it != "identity")
+    {
+        let sentence =
+            "Send the whole file, without Content-Range and Content-Encoding. For pieces, use tus.";
+        return Err(Problem::new(Code::PROTOCOL, sentence));
+    }
     if body.size_hint().lower() > SMALL_FILE_BYTES_MAX {
         return Err(too_large());
     }
