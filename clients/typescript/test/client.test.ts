@@ -267,7 +267,10 @@ test("refused tokens are never sent again, and end in signed-out", async () => {
       return "alice:1";
     },
   });
+  const { events } = client.channel("ab".repeat(16));
+  events.subscribe(() => {});
   await until(() => client.state.snapshot.status === "signed-out");
+  await until(() => events.snapshot.error?.code === "signed_out" && !events.snapshot.loading);
   assert.deepEqual(asked, [false, true, true]);
   assert.equal(server.sessions.length, 3);
 });

@@ -89,9 +89,11 @@ export function infoOf(chan: Chan, user?: string): ChannelInfo {
 }
 
 export function snapshotOf(
-  { line, outbox, isLive, names, typing, seen, audience, error }: Chan,
+  { line, outbox, isLive, names, typing, seen, audience, error: own }: Chan,
   user?: string,
+  ofClient?: Failure,
 ): Snapshot {
+  const error = own ?? ofClient;
   const sends = outbox.sends.filter(({ hidden }) => !hidden);
   const readers = new Map<string, number>();
   const receivers = new Map<string, number>();

@@ -6,7 +6,7 @@
 
 import type { ChannelInfo, ConnectionState, ConnectOptions, Member, SendOutcome, ThrongError } from "../api.js";
 import { steadyNow } from "../base/clock.js";
-import { closed, failure, thrown } from "../base/errors.js";
+import { closed, type Failure, failure, thrown } from "../base/errors.js";
 import {
   EVENTS_MAX,
   FOREGROUND,
@@ -102,6 +102,8 @@ export class Engine implements Session, Backend {
   readonly channels = new Map<string, Chan>();
   /** Channels whose snapshots are out of date. */
   readonly #dirty = new Set<Chan>();
+  /** The error that every timeline shows while the client is signed out. */
+  #signedOut: Failure | undefined;
   /** Channels that the inbox has changed since it was last read to its end. */
   readonly #synced = new Set<Chan>();
   /** Lets a bot check only the channels that have changed. It must not call the engine at once. */
@@ -306,6 +308,9 @@ export class Engine implements Session, Backend {
     if (state.status !== "online" || this.inbox.isSynced) this.emit("state", state);
     if (state.status === "offline") void this.#explain(state);
     if (this.ending) this.pump();
+    const before = this.#signedOut;
+    this.#signedOut = state.status === "signed-out" ? failure("signed_out", state.reason, "reauthenticate") : undefined;
+    if (before || this.#signedOut) for (const chan of this.channels.values()) if (chan.watchers) this.touch(chan);
   }
 
   /** The error for all calls, if the client does not connect again by itself. */
@@ -657,7 +662,7 @@ export class Engine implements Session, Backend {
       const info = infoOf(chan, user);
       const before = chan.info as Record<string, unknown> | undefined;
       if (!before || Object.entries(info).some(([key, value]) => value !== before[key])) chan.info = info;
-      if (chan.watchers) this.emit("timeline", { channel: chan.id, timeline: snapshotOf(chan, user) });
+      if (chan.watchers) this.emit("timeline", { channel: chan.id, timeline: snapshotOf(chan, user, this.#signedOut) });
       this.onChange?.(chan);
       this.#labels?.check(chan);
     }
