@@ -344,6 +344,15 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
             await ada.request("DELETE", f"/v1/channels/{id}")
         await until(chats, lambda state: state.rows and all(row.id in ids[:55] for row in state.rows))
 
+    async def test_an_open_timeline_drops_the_messages_of_a_deleted_group(self):
+        ada, ben = await self.person(), await self.person()
+        chat = await ada.create_group("Team", [ben.user()])
+        timeline = await chat.timeline()
+        await chat.send("secret")
+        await until(timeline, lambda state: "secret" in texts(state))
+        await ada.request("DELETE", f"/v1/channels/{chat.id()}")
+        await until(timeline, lambda state: state.error and not state.messages)
+
     async def test_a_forked_process_gets_an_error(self):
         await self.person()
         if (child := os.fork()) == 0:

@@ -280,6 +280,9 @@ impl Window {
     }
 
     async fn receive(&mut self, event: Event, messages: u64, state: ContentState) -> Result<()> {
+        if event.kind == EventKind::CLOSED {
+            return Err(throng_wire::Cause::NotMember.into()); // SPEC W-CH-10
+        }
         let change = EventChange { state, ..EventChange::default() };
         self.add(event.clone(), Some(&change), event.seq).await?;
         match event.attributes.as_ref().target() {
