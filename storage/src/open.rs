@@ -127,7 +127,11 @@ pub fn check(dir: &Path, options: &OpenOptions) -> Result<Option<Format>, OpenEr
         };
     };
     check_owner(dir, &format, options)?;
-    match [LOG_DIR, STATE_DIR].map(|part| dir.join(part)).into_iter().find(|part| !part.is_dir()) {
+    match [LOG_DIR, STATE_DIR]
+        .map(|part| dir.join(part))
+        .into_iter()
+        .find(|part| names(part).map_or(!part.is_dir(), |names| names.is_empty()))
+    {
         Some(path) => Err(OpenError::Incomplete { path }),
         None => Ok(Some(format)),
     }

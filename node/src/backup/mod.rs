@@ -118,6 +118,12 @@ fn write(
     let chain = base.map(|(_, chain)| chain);
     let mut backup = Backup { args, operator, nodes, has_store: false };
     let summary = backup.summary()?;
+    if summary.format > throng_storage::FORMAT_VERSION {
+        return Err(Failure::Runtime(
+            "the nodes run a newer version than this command; upgrade it too".into(),
+        )
+        .into());
+    }
     backup.has_store = summary.has_store;
     let layout = (summary.format, summary.shards, summary.epoch);
     if chain.map(Source::manifest).is_some_and(|old| (old.format, old.shards, old.epoch) != layout) {

@@ -2,18 +2,16 @@
 
 use std::time::Duration;
 
-use throng_gateway::tls::Certificate;
 use throng_runtime::tls::PeerTls;
 use throng_runtime::{errln, out};
 
 use super::operator::Operator;
-use crate::chat::connect::chain;
 use crate::cli::config::ConfigCommand;
 use crate::cli::{ClusterOpsArgs, ServeArgs};
 use crate::error::Failure;
 use crate::settings::config::Config;
-use crate::settings::effective;
 use crate::settings::given::{DEFAULT_FILE, environment};
+use crate::settings::{effective, files};
 
 const ANSWER_TIME_MAX: Duration = Duration::from_secs(30);
 
@@ -45,15 +43,7 @@ pub(crate) fn run(command: Option<ConfigCommand>, check_data: CheckData) -> Resu
 
 fn check(args: &ServeArgs, check_data: CheckData) -> Result<String, Failure> {
     let (_, config) = effective::load(args)?;
-    if let Some((certificate, key)) = &config.tls {
-        let loaded = Certificate::from_pem_files(certificate, key).and_then(|it| it.tcp_config());
-        loaded.map_err(|error| Failure::Config(format!("tls_cert and tls_key: {}", chain(&error))))?;
-    }
-    let tls = config.peer_tls.as_ref().map(PeerTls::load).transpose();
-    let tls = tls.map_err(|error| Failure::Config(format!("peer TLS: {error}")))?;
-    for (name, app) in config.push.apps.iter().filter(|_| config.roles.router || config.roles.push) {
-        throng_push::App::load(name, app).map_err(|error| Failure::Config(error.to_string()))?;
-    }
+    let tls = files::check(&config)?;
     let mut text = String::from("the settings are valid\n");
     if config.roles.router && !args.awaits_restore(&config.data_dir) {
         text += &(check_data(config, tls.as_ref())? + "\n");

@@ -9,6 +9,7 @@ pub(crate) mod config;
 pub(crate) mod discovery;
 pub(crate) mod drain;
 pub(crate) mod effective;
+pub(crate) mod files;
 pub(crate) mod given;
 pub(crate) mod keep;
 pub(crate) mod latency;

@@ -215,7 +215,7 @@ fn the_version_and_the_status_name_the_commit_and_the_data_format() {
 }
 
 #[test]
-fn the_check_finds_a_missing_database_and_files_of_another_user() {
+fn damaged_files_and_those_of_another_user_are_found_before_a_start() {
     let unpacked = Unpacked::new(&releases()[0]);
     let data = unpacked.dir.path().join("stopped");
     // Root may use every file, unless it gives up that capability.
@@ -239,6 +239,24 @@ fn the_check_finds_a_missing_database_and_files_of_another_user() {
         assert_refused(&check(), 1, &[name, "Permission denied", "chown"]);
         set_mode(0o600);
     }
-    fs::remove_file(data.join("accounts.sqlite")).expect("removed");
-    assert_refused(&check(), 1, &["accounts.sqlite is missing"]);
+    let table = file::entries(data.join("state"))
+        .expect("listed")
+        .into_iter()
+        .find(|it| it.extension() == Some("sst".as_ref()));
+    for damaged in [data.join("accounts.sqlite"), data.join("keys/token.pk8"), table.expect("a table file")] {
+        let bytes = fs::read(&damaged).expect("readable");
+        fs::write(&damaged, "").expect("emptied");
+        assert_refused(&check(), 1, &[&damaged.file_name().expect("a name").to_string_lossy()]);
+        fs::write(&damaged, bytes).expect("written");
+    }
+
+    // With the build of `./x chaos upgrade`, a conversion is due.
+    let before = file::read(data.join("FORMAT")).expect("readable");
+    let said = rig::run(rig::serve(&data).args(["--tls-cert=absent.pem", "--tls-key=absent.key"]));
+    assert!(said.code != Some(0) && said.stderr.contains("absent.pem"), "{}", said.stderr);
+    assert_eq!(
+        file::read(data.join("FORMAT")).expect("readable"),
+        before,
+        "a start that fails converts nothing"
+    );
 }

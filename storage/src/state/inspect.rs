@@ -5,7 +5,8 @@ use std::sync::Arc;
 
 use throng_storage_core::state::{StateError, TABLES};
 
-use super::{Inner, RocksState, Scrub, StateConfig, failed, name};
+use super::{Db, Inner, RocksState, Scrub, StateConfig, failed, name, options};
+use crate::limits::SCRUB_OPENS;
 
 /// The files of one table.
 #[derive(Debug)]
@@ -35,6 +36,17 @@ impl RocksState {
                 _lock: None,
             }),
         })
+    }
+
+    /// Checks that a state store in any data format has all its files.
+    ///
+    /// # Errors
+    /// [`StateError`] with the file that is missing or damaged.
+    pub fn check_files(dir: &Path) -> Result<(), StateError> {
+        let options = options::scrub();
+        let open = || Db::open_cf_for_read_only(&options, dir, Db::list_cf(&options, dir)?, false).map(drop);
+        // A running node may remove a file after this handle has read the manifest.
+        (0..SCRUB_OPENS).fold(open(), |opened, _| opened.or_else(|_| open())).map_err(failed)
     }
 
     /// Returns the size of each table on disk.

@@ -1,18 +1,20 @@
 //! Checks that the user of this process can use the files of an existing data directory.
 
 use std::fs;
+use std::io::ErrorKind;
 use std::path::Path;
 
 use rustix::fs::{Access, access};
 use rustix::io::Errno;
 use throng_database::{Claim, Database};
+use throng_tokens::{KEY_FILE, Tokens};
 
 use super::http::database;
 use crate::error::Failure;
 use crate::settings::config::Config;
 
-/// Finds what a start would otherwise meet only later: a file of another user, or a missing database of accounts. Such files
-/// usually come from a command that was run as root.
+/// Finds what a start would otherwise meet only later: a file of another user, a damaged signing key, or a missing database
+/// of accounts. Files of another user usually come from a command that was run as root.
 ///
 /// # Errors
 /// [`Failure::Runtime`] with the first such file.
@@ -24,15 +26,21 @@ pub(super) fn check(config: &Config) -> Result<(), Failure> {
     for folder in ["log", "state", "search"] {
         check_folder(&dir.join(folder), writable)?;
     }
-    check_file(&config.keys.join(throng_tokens::KEY_FILE), Access::READ_OK)?;
+    let key = config.keys.join(KEY_FILE);
+    check_file(&key, Access::READ_OK)?;
+    if key.exists() {
+        Tokens::load(&config.keys, config.tokens.clone())?;
+    }
 
     if config.accounts.enabled
         && let Database::File(file) = database(config)
     {
-        if dir.join(Claim::FILE).exists() && !file.exists() && !config.adopts_database {
+        let is_empty =
+            fs::metadata(&file).map_or_else(|error| error.kind() == ErrorKind::NotFound, |it| it.len() == 0);
+        if dir.join(Claim::FILE).exists() && is_empty && !config.adopts_database {
             let advice = "put it back, or name the right one in the settings";
             return Err(Failure::Runtime(format!(
-                "the database of accounts {} is missing; {advice}",
+                "the database of accounts {} is missing or empty; {advice}",
                 file.display()
             )));
         }

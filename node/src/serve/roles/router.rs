@@ -34,6 +34,7 @@ use crate::serve::start::facts::ClusterFacts;
 use crate::serve::start::join::{self, Enrolled, JOIN_FILE, join_id};
 use crate::serve::start::links;
 use crate::settings::config::Config;
+use crate::settings::files;
 use crate::settings::media::MEDIA_RECORD;
 use crate::stored_clock::CLOCK_FILES;
 
@@ -88,6 +89,7 @@ impl RouterRole {
         let found = read_format(&config.data_dir).map_err(refused)?;
         // After a conversion, the previous program could no longer take over from a start that fails.
         if found.as_ref().is_some_and(|format| needs_conversion(&config.data_dir, format)) {
+            files::check(config)?;
             access::check(config)?;
         }
         let drawn = drawn_id(config)?;
@@ -300,15 +302,20 @@ pub(crate) fn check_data(mut config: Config, tls: Option<&PeerTls>) -> Result<St
     };
     access::check(&config)?;
     let has = format!("the data in {} has format {}", dir.display(), format.version);
+    raise_nofile_limit(); // all files of the state store are opened
+    let unreadable =
+        |error: Fatal| Failure::runtime(format!("cannot open the data in {}", dir.display()), error);
+    if format.version < FORMAT_VERSION {
+        RocksState::check_files(&dir.join("state")).map_err(|error| unreadable(error.into()))?;
+    }
     if needs_conversion(&dir, &format) {
         return Ok(format!(
             "{has}; the next start converts it to format {FORMAT_VERSION}, which the previous program cannot open"
         ));
     }
-    raise_nofile_limit(); // all files of the state store are opened
     let state = RocksState::open_read_only(&dir.join("state"));
     let copies = state.map_err(Fatal::from).and_then(|state| history::copies(&state, format.shards));
-    copies.map_err(|error| Failure::runtime(format!("cannot open the data in {}", dir.display()), error))?;
+    copies.map_err(unreadable)?;
     Ok(format!("{has}, and this program can open it"))
 }
 
