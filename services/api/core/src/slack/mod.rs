@@ -46,12 +46,15 @@ pub fn render(payload: &Value, names_max: usize) -> Option<Message> {
     (!text.is_empty()).then_some(Message { text, mentions })
 }
 
-/// Returns a payload that is an object, with lists that were sent as JSON texts parsed, and without reserved characters.
+/// Returns a payload that is an object, with lists that were sent as JSON texts or as single items in their usual form, and without reserved characters.
 fn normalised(payload: &Value) -> Option<Value> {
     let mut payload = Value::Object(payload.as_object()?.clone());
     for name in ["blocks", "attachments"] {
         if let Some(list) = payload[name].as_str().and_then(|list| serde_json::from_str(list).ok()) {
             payload[name] = list;
+        }
+        if payload[name].is_object() {
+            payload[name] = Value::Array(vec![payload[name].take()]);
         }
     }
     let mut values = vec![&mut payload];
@@ -68,7 +71,11 @@ fn normalised(payload: &Value) -> Option<Value> {
 
 /// An attachment becomes a quote.
 fn attachment(it: &Value) -> String {
-    let field = |field: &Value| after(bold(&field["title"]), ": ", text(&field["value"]));
+    let value = |value: &Value| match value {
+        Value::Array(_) | Value::Object(_) => or(text(value), || escaped(&value.to_string())),
+        _ => text(value),
+    };
+    let field = |field: &Value| after(bold(&field["title"]), ": ", value(&field["value"]));
     let title = join([bold(&it["title"]), address(&it["title_link"])], "\n");
     let body = join([text(&it["text"]), blocks(it)].into_iter().chain(items(&it["fields"]).map(field)), "\n");
     let body = if title.is_empty() { or(body, || text(&it["fallback"])) } else { body };
@@ -221,6 +228,7 @@ mod tests {
                 "2 failed\n**Tests**",
             ),
             (json!({"attachments": [{"author_name": "CI", "fallback": "red"}]}), "> CI\n> red"),
+            (json!({"attachments": {"fields": [{"title": "Hosts", "value": [1, 2]}]}}), "> **Hosts**: [1,2]"),
             (json!({"blocks": [table, date]}), "| Test | State |\n| --- | --- |\n| a\\|b | red |\nMonday"),
         ] {
             assert_eq!(render(&payload).as_deref(), Some(expected), "{payload}");
