@@ -206,7 +206,7 @@ fn a_service_acts_only_in_its_tenant_and_leaves_a_record() {
     assert_eq!(alice.ask_with("GET", &foreign, &ann, None).0, 403);
 
     let token =
-        shop.must("POST", "/v1/service/tokens", json!({"subject": "sub:ben", "device": "0000000000000001"}));
+        shop.must("POST", "/v1/service/tokens", json!({"subject": "ben", "device": "0000000000000001"}));
     let mut ben = Person::connect(&node.websocket(), text(&token["access_token"]));
     assert_eq!(ben.get(&format!("{group}/events")), shop.get(&format!("{group}/events")));
     for part in ["", "/events", "/members", "/bans", "/pins", "/messages/1/thread"] {

@@ -94,6 +94,15 @@ async fn a_customer_sees_the_seller_but_can_neither_see_nor_reach_another_custom
     let account: Value = serde_json::from_str(&export["account.json"]).expect("JSON");
     assert_eq!(account["contacts"], json!([{"id": ann.id}]), "a guessed id leads to no name");
 
+    for twin in ["sub:ann", "ann ", "\tann"] {
+        let wishes = json!({"subject": twin, "device": "00000000000000bb"});
+        assert_eq!(
+            shop.backend.status("POST", "/v1/service/tokens", wishes),
+            422,
+            "{twin:?} would pass for Ann"
+        );
+    }
+
     let mut trusted = user_of(&shop.node, &mut shop.backend, json!({"subject": "seller", "may_add": true}));
     trusted.must("PUT", &format!("{of_eve}/members/sub:courier"), Value::Null);
     assert_eq!(shop.rival.get(&format!("/v1/users?ids={}", ann.id))["users"], json!([]));
@@ -120,6 +129,7 @@ fn a_webhook_has_its_name_and_a_backend_downloads_with_its_token() {
     let seq = eve.must("POST", &format!("{order}/messages"), json!({"files": [file]}))["seq"].take();
     let links = shop.backend.get(&format!("{order}/messages/{seq}/files"));
     assert_eq!(shop.backend.get(text(&links["files"][0]["url"])), "receipt");
+    shop.backend.get("/.well-known/jwks.json");
 }
 
 #[test]

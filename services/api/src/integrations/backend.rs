@@ -20,7 +20,7 @@ use crate::problem::Problem;
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewToken {
-    /// Your permanent id of the user, 1 to 128 bytes. It may have `sub:` in front, as elsewhere.
+    /// Your permanent id of the user, 1 to 128 bytes. It does not begin with `sub:`, and has no space or tab at its ends.
     #[schema(format = "subject", example = "customer-17")]
     subject: String,
     /// 16 hexadecimal digits, which each installation of your app draws once.
@@ -60,7 +60,12 @@ pub(crate) async fn issue_token(
     Backend(service): Backend,
     Json(NewToken { subject, device, authenticated, may_add }): Json<NewToken>,
 ) -> Result<(Extension<UserId>, Json<AccessToken>), Problem> {
-    let subject = subject.strip_prefix("sub:").unwrap_or(&subject);
+    // Either would let a user who chooses their own id pass for another: HTTP trims the header Throng-User.
+    if subject.starts_with("sub:") || subject.trim_matches([' ', '\t']) != subject {
+        let sentence = "Give the subject without `sub:` in front, and without a space or a tab at its ends.";
+        return Err(Problem::new(Code::LIMIT, sentence));
+    }
+    let subject = subject.as_str();
     if !(1..=SUBJECT_BYTES_MAX).contains(&subject.len()) {
         return Err(Problem::new(Code::LIMIT, format!("A subject has 1 to {SUBJECT_BYTES_MAX} bytes.")));
     }

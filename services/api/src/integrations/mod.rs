@@ -149,7 +149,11 @@ fn acting_as(app: &App, service: Bearer, parts: &Parts) -> Result<Bearer, Proble
         }
         (None, _, true) => Ok(Bearer { user: UserId::SERVICE, ..service }),
         // These URLs need no token, but generated clients send theirs with every request.
-        (None, ..) if ["/v1/blobs/", "/v1/photos/"].iter().any(|start| route.starts_with(start)) => {
+        (None, ..)
+            if ["/v1/blobs/", "/v1/photos/", "/v1/openapi.json", "/.well-known/"]
+                .iter()
+                .any(|start| route.starts_with(start)) =>
+        {
             Ok(Bearer { user: UserId::SERVICE, ..service })
         }
         (None, ..) if (method, route) == ("GET", "/v1/channels") => {

@@ -58,7 +58,10 @@ fn keywords(form: &str) -> Option<Value> {
             matching(&format!(r"({ID}|sub:[^\x00-\x1f\x7f]*[^\x00-\x20\x7f])")),
             &UserId::SERVICE.to_string(),
         ),
-        "subject" => except(json!({ "minLength": 1, "maxLength": SUBJECT_BYTES_MAX }), "sub:"),
+        "subject" => except(
+            json!({ "minLength": 1, "maxLength": SUBJECT_BYTES_MAX }),
+            r"((sub:|[ \t])[\s\S]*|[\s\S]*[ \t])",
+        ),
         "grantee" => except(json!({ "minLength": 1 }), r"service:[!-~]*[^!-~][\s\S]*"),
 
         "account-name" => {
