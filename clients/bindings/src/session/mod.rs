@@ -168,10 +168,12 @@ impl Session {
                 Ok(ClientEvent::Disconnected { reason, .. }) => {
                     self.set_status(Status::Offline { reason: reason.to_string() })
                 }
-                Ok(ClientEvent::TokenRefused { code, .. })
+                Ok(ClientEvent::TokenRefused { code, detail })
                     if self.client.route().borrow().endpoint.is_none() =>
                 {
-                    self.set_status(Status::Offline { reason: format!("the token was refused: {code}") });
+                    self.set_status(Status::Offline {
+                        reason: format!("the token was refused: {code}: {detail}"),
+                    });
                 }
                 Ok(ClientEvent::Closed { reason }) => return Err(ThrongError::unavailable(reason)),
                 Ok(ClientEvent::Inbox(entry)) => _ = self.inbox.send(Some(entry)),
