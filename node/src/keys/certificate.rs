@@ -15,7 +15,7 @@ use crate::settings::config::Config;
 
 /// File of the development certificate in the keys directory. Clients on this machine read it to trust the server.
 pub(crate) const DEV_CERT_FILE: &str = "dev-cert.pem";
-const DEV_KEY_FILE: &str = "dev-key.pem";
+pub(crate) const DEV_KEY_FILE: &str = "dev-key.pem";
 
 const HOUR_MS: u64 = 3_600_000;
 const DAY_MS: u64 = 24 * HOUR_MS;

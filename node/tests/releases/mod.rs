@@ -243,17 +243,36 @@ fn damaged_files_and_those_of_another_user_are_found_before_a_start() {
         .expect("listed")
         .into_iter()
         .find(|it| it.extension() == Some("sst".as_ref()));
-    for damaged in [data.join("accounts.sqlite"), data.join("keys/token.pk8"), table.expect("a table file")] {
+    let others = ["accounts.sqlite", "keys/token.pk8", "keys/push.pk8", "keys/dev-cert.pem"]
+        .map(|name| data.join(name));
+    for damaged in others.into_iter().chain([table.expect("a table file")]) {
         let bytes = fs::read(&damaged).expect("readable");
         fs::write(&damaged, "").expect("emptied");
         assert_refused(&check(), 1, &[&damaged.file_name().expect("a name").to_string_lossy()]);
         fs::write(&damaged, bytes).expect("written");
     }
 
+    let mut moved = rig::program();
+    moved.env("THRONG_ACCOUNTS__DATABASE", "postgres://nobody@127.0.0.1:1/none");
+    assert_refused(
+        &rig::run(moved.args(["config", "check", "--data-dir", path(&data)])),
+        2,
+        &["move-accounts"],
+    );
+    let other = tempfile::tempdir().expect("a directory");
+    assert_eq!(Node::start(other.path(), &["--shards=1"]).terminate(), Some(0));
+    fs::rename(data.join("accounts.sqlite"), data.join("aside")).expect("moved");
+    let mut mixed = rig::program();
+    mixed
+        .args(["config", "check", "--data-dir", path(&data), "--accounts-file"])
+        .arg(other.path().join("accounts.sqlite"));
+    assert_refused(&rig::run(&mut mixed), 1, &["belongs to cluster"]);
+    fs::rename(data.join("aside"), data.join("accounts.sqlite")).expect("moved back");
+
     // With the build of `./x chaos upgrade`, a conversion is due.
     let before = file::read(data.join("FORMAT")).expect("readable");
     let said = rig::run(rig::serve(&data).args(["--tls-cert=absent.pem", "--tls-key=absent.key"]));
-    assert!(said.code != Some(0) && said.stderr.contains("absent.pem"), "{}", said.stderr);
+    assert!(said.code != Some(0) && said.stderr.contains("cannot read the certificate"), "{}", said.stderr);
     assert_eq!(
         file::read(data.join("FORMAT")).expect("readable"),
         before,

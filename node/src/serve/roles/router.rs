@@ -88,9 +88,9 @@ impl RouterRole {
         drop(bind(config.peer_listen)?);
         let found = read_format(&config.data_dir).map_err(refused)?;
         // After a conversion, the previous program could no longer take over from a start that fails.
-        if found.as_ref().is_some_and(|format| needs_conversion(&config.data_dir, format)) {
+        if let Some(format) = found.as_ref().filter(|format| needs_conversion(&config.data_dir, format)) {
             files::check(config)?;
-            access::check(config)?;
+            access::check(config, format)?;
         }
         let drawn = drawn_id(config)?;
         let introduce = |config: &Config, join| introduction(config, tls.as_ref(), [client, Some(ops)], join);
@@ -300,7 +300,7 @@ pub(crate) fn check_data(mut config: Config, tls: Option<&PeerTls>) -> Result<St
     let Some(format) = throng_storage::check(&dir, &options).map_err(refused)? else {
         return Ok(format!("{} has no data yet", dir.display()));
     };
-    access::check(&config)?;
+    access::check(&config, &format)?;
     let has = format!("the data in {} has format {}", dir.display(), format.version);
     raise_nofile_limit(); // all files of the state store are opened
     let unreadable =
