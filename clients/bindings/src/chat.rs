@@ -160,6 +160,11 @@ impl Chat {
         self.handle
             .run(|session| async move {
                 let blob: BlobId = id(&file)?;
+                if std::path::absolute(&path)?.parent().is_some_and(|parent| !parent.is_dir()) {
+                    return Err(ThrongError::invalid(format!(
+                        "The folder of {path:?} does not exist. Create it first."
+                    )));
+                }
                 let _turn = turn.lock().await;
                 if !channel.is_encrypted() {
                     return session

@@ -20,6 +20,9 @@ use throng_client::encryption::{FileVault, Vault};
 use crate::error::{Result, ThrongError};
 use crate::runtime::lock;
 
+/// The beginnings of the names of all files and folders that the SDK makes.
+const OWN_NAMES: [&str; 4] = ["app.db", "store.db", "keys.db", "outbox"];
+
 pub(crate) struct Folder {
     path: PathBuf,
     /// `None` once it is closed. It locks the folder against other clients.
@@ -31,6 +34,16 @@ impl Folder {
         let path = std::path::absolute(Path::new(parent).join("throng"))?;
         let created = DirBuilder::new().recursive(true).mode(0o700).create(&path);
         created.map_err(|error| io::Error::other(format!("{}: {error}", path.display())))?;
+        // A logout deletes the whole folder, so it must be ours. One that was interrupted may have left some of our files.
+        let is_foreign = |entry: fs::DirEntry| {
+            !OWN_NAMES.iter().any(|own| entry.file_name().to_string_lossy().starts_with(own))
+        };
+        if !path.join("app.db").exists() && fs::read_dir(&path)?.flatten().any(is_foreign) {
+            let path = path.display();
+            return Err(ThrongError::invalid(format!(
+                "{path} has files that the SDK has not made. Choose another folder."
+            )));
+        }
         let rows = Mutex::new(Some(FileVault::open(path.join("app.db"))?));
         Ok(Self { path, rows })
     }

@@ -353,6 +353,15 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
         await ada.request("DELETE", f"/v1/channels/{chat.id()}")
         await until(timeline, lambda state: state.error and not state.messages)
 
+    async def test_a_folder_with_other_files_is_refused_and_keeps_them(self):
+        options = self.options()
+        theirs = Path(options.folder, "throng/notes.txt")
+        theirs.parent.mkdir()
+        theirs.write_text("the only copy")
+        with self.assertRaisesRegex(ThrongError.Invalid, "Choose another folder"):
+            await throng.log_in(options, "ada", PASSWORD)
+        self.assertEqual(list(theirs.parent.iterdir()), [theirs])
+
     async def test_a_forked_process_gets_an_error(self):
         await self.person()
         if (child := os.fork()) == 0:
