@@ -71,6 +71,7 @@ async fn a_customer_sees_the_seller_but_can_neither_see_nor_reach_another_custom
     assert_eq!(names(&eve.get(&format!("{of_eve}/members?profiles=true"))["users"]), ["EVE", "SELLER"]);
     wait("the list has the name", || (names(&eve.get("/v1/inbox")["people"]) == ["SELLER"]).then_some(()));
     assert_eq!(ann.get("/v1/me")["display_name"], "ANN");
+    assert_eq!(names(&shop.backend.get("/v1/users?ids=sub:ann,sub:eve")["users"]), ["ANN", "EVE"]);
 
     for (status, method, path, body) in [
         (403, "POST", "/v1/channels".to_owned(), json!({"class": "direct", "peer": "sub:ann"})),
@@ -88,7 +89,7 @@ async fn a_customer_sees_the_seller_but_can_neither_see_nor_reach_another_custom
     let open = Open { peer: ann.id.parse().expect("an id"), is_encrypted: false };
     assert!(matches!(session.ask(open).await, Err(Error::Refused(Code::FORBIDDEN, _))));
 
-    eve.must("PUT", &format!("/v1/me/contacts/{}", ann.id), Value::Null);
+    eve.must("PUT", "/v1/me/contacts/sub:ann", Value::Null);
     let authorization = format!("Authorization: Bearer {}\r\n", shop.backend.token);
     let export = download_with(&shop.node, "/v1/service/users/sub:eve/export", &authorization);
     let account: Value = serde_json::from_str(&export["account.json"]).expect("JSON");
@@ -123,7 +124,9 @@ fn a_webhook_has_its_name_and_a_backend_downloads_with_its_token() {
         Some(&hook),
     );
     assert_eq!(created.0, 201, "{}", created.1);
-    assert!(names(&eve.get(&format!("{order}/members?profiles=true"))["users"]).contains(&"Parcels"));
+    let users = eve.get(&format!("{order}/members?profiles=true"))["users"].take();
+    let bots = users.as_array().expect("a list").iter().filter(|user| user["bot"] == true);
+    assert_eq!(names(&bots.cloned().collect()), ["Parcels"]);
 
     let file = eve.must("POST", &format!("{order}/files"), json!("receipt"));
     let seq = eve.must("POST", &format!("{order}/messages"), json!({"files": [file]}))["seq"].take();
@@ -172,6 +175,10 @@ async fn only_the_backend_sends_a_system_message_and_its_user_cannot_change_it()
     assert_eq!(eve.status("PATCH", &message, json!({"text": "Paid twice."})), 403);
     assert_eq!(eve.status("DELETE", &message, Value::Null), 403);
     assert_eq!(eve.status("POST", &messages, paid), 422);
+    let report =
+        json!({"user": "sub:eve", "reason": "spam", "channel": id_of(&order), "messages": [stored["seq"]]});
+    shop.user("seller").must("POST", "/v1/reports", report);
+    assert_eq!(shop.backend.get("/v1/service/reports")["reports"][0]["messages"][0]["system"], true);
 
     let options = ClientOptions::new([format!("ws://{}", shop.node.websocket())], &eve.token);
     let session = Client::connect(options).await.expect("connected");

@@ -10,6 +10,7 @@ use axum::response::{IntoResponse, Response};
 use serde::{Deserialize, Serialize};
 use throng_api_core::Bearer;
 use throng_database::{ACCOUNTS_TENANT, Queue, ReportRow, ServerRole};
+use throng_wire::attributes::SYSTEM;
 use throng_wire::frame::{EraseMessages, FindSent};
 use throng_wire::{ChannelId, Code, ContentState, EventKind, Seq, UserId};
 use utoipa::ToSchema;
@@ -41,8 +42,8 @@ enum ReportReason {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct NewReport {
-    /// Id of the person.
-    #[schema(format = "id")]
+    /// Id of the person, or `sub:SUBJECT`.
+    #[schema(format = "user")]
     user: String,
     reason: ReportReason,
     /// Up to 500 characters.
@@ -75,6 +76,9 @@ struct ReportedMessage {
     text: String,
     /// The number of its files.
     files: usize,
+    /// True if the backend has sent it in the name of the person. Otherwise it is missing.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    system: Option<bool>,
 }
 
 /// The stored form. Moderators do not get the channel: anyone who knows the id of an open group can join it.
@@ -130,7 +134,7 @@ pub(super) async fn file_report(
     Json(new): Json<NewReport>,
 ) -> Result<Response, Problem> {
     let app = &caller.app;
-    let user: UserId = id(&new.user)?;
+    let user = app.user_id(&new.user)?;
     let Bearer { tenant, user: reporter, .. } = caller.bearer;
     let account = app.any_person(caller.bearer).await?;
     let queue = if account.is_some() { Queue::Moderators } else { Queue::Backend(tenant) };
@@ -212,6 +216,7 @@ async fn copy(
             ts: event.ts.0,
             text,
             files: event.attributes.as_ref().files().len(),
+            system: event.attributes.as_ref().get(SYSTEM).map(|_| true),
         });
     }
     Ok(messages)

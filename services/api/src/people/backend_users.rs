@@ -33,6 +33,7 @@ impl From<BackendUser> for Profile {
     fn from(BackendUser { user, display_name, photo }: BackendUser) -> Self {
         Self {
             photo: Some(photo).filter(|url| !url.is_empty()),
+            bot: user.is_webhook().then_some(true),
             ..Self::new(user, String::new(), display_name, None)
         }
     }

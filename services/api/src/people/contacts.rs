@@ -14,7 +14,7 @@ use tokio::time::{sleep, timeout};
 use utoipa::ToSchema;
 
 use crate::app::caller::Caller;
-use crate::app::extract::{Json, Path, id};
+use crate::app::extract::{Json, Path};
 use crate::limits::{BLOCK_CHECK_EVERY, BLOCK_WAIT_MAX};
 use crate::people::Profile;
 use crate::problem::Problem;
@@ -77,7 +77,7 @@ async fn set_listed(caller: &Caller, list: PeopleList, user: UserId, is_listed: 
 ))]
 pub(crate) async fn add_contact(caller: Caller, Path(contact): Path<String>) -> Result<StatusCode, Problem> {
     let user = caller.bearer.user;
-    let contact = id(&contact)?;
+    let contact = caller.app.user_id(&contact)?;
     set_listed(&caller, PeopleList::Contacts, contact, true).await?;
     // Each request reads after it has written, so if both people add each other at once, at least one sees that.
     if user != contact && listed(&caller, contact, PeopleList::Contacts).await?.contains(&user) {
@@ -103,7 +103,7 @@ pub(crate) async fn remove_contact(
     caller: Caller,
     Path(contact): Path<String>,
 ) -> Result<StatusCode, Problem> {
-    set_listed(&caller, PeopleList::Contacts, id(&contact)?, false).await?;
+    set_listed(&caller, PeopleList::Contacts, caller.app.user_id(&contact)?, false).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -127,7 +127,7 @@ pub(crate) async fn list_blocks(caller: Caller) -> Result<Json<People>, Problem>
     (status = 422, description = "You have blocked 1,000 people.", body = Problem),
 ))]
 pub(crate) async fn block_user(caller: Caller, Path(other): Path<String>) -> Result<Response, Problem> {
-    let other = id(&other)?;
+    let other = caller.app.user_id(&other)?;
     if caller.bearer.user == other {
         return Err(Problem::new(Code::NOT_FOUND, "You cannot block yourself."));
     }
@@ -161,7 +161,7 @@ async fn block_bots_in_chats(caller: &Caller, owner: UserId) -> Result<(), Probl
     (status = 204, description = "The user is not blocked."),
 ))]
 pub(crate) async fn unblock_user(caller: Caller, Path(other): Path<String>) -> Result<Response, Problem> {
-    let other = id(&other)?;
+    let other = caller.app.user_id(&other)?;
     match caller.bearer.user == other {
         true => Ok(StatusCode::NO_CONTENT.into_response()),
         false => set_blocked(&caller, other, false).await,

@@ -133,7 +133,7 @@ pub(crate) struct Profiles {
 pub(crate) struct Wanted {
     /// The exact name of one user.
     name: Option<String>,
-    /// Up to 100 ids, separated by commas.
+    /// Up to 100 users, each as an id or as `sub:SUBJECT`, separated by commas.
     #[param(format = "ids-to-find")]
     ids: Option<String>,
     /// A part of a name or display name. You get the best 20.
@@ -226,14 +226,14 @@ pub(crate) async fn find_users(
         app.person(bearer).await?;
     }
     if let (true, None, Some(ids), None) = (bearer.is_service, &wanted.name, &wanted.ids, &wanted.q) {
-        return Ok(Json(Profiles { users: app.profiles(bearer.tenant, &ids_of(ids)?).await? }));
+        return Ok(Json(Profiles { users: app.profiles(bearer.tenant, &ids_of(&app, ids)?).await? }));
     }
     let Some(store) = app.accounts_of(bearer.tenant).await? else {
         return Ok(Json(Profiles { users: Vec::new() }));
     };
     let found = match (wanted.name, wanted.ids, wanted.q) {
         (Some(name), None, None) => named(store, &name).await?.into_iter().collect(),
-        (None, Some(ids), None) => store.people(&ids_of(&ids)?).await?,
+        (None, Some(ids), None) => store.people(&ids_of(&app, &ids)?).await?,
         (None, None, Some(text)) => search(store, &text).await?,
         _ => return Err(Problem::new(Code::PROTOCOL, "Pass one of `name`, `ids` and `q`.")),
     };
@@ -258,11 +258,10 @@ pub(crate) async fn search(store: &Store, text: &str) -> Result<Vec<Person>, Pro
     Ok(exact.into_iter().chain(others).take(FOUND_MAX).collect())
 }
 
-fn ids_of(list: &str) -> Result<Vec<UserId>, Problem> {
+fn ids_of(app: &App, list: &str) -> Result<Vec<UserId>, Problem> {
     let ids = list.split(',').filter(|id| !id.is_empty());
     if ids.clone().count() > LOOKUP_MAX {
         return Err(Problem::new(Code::LIMIT, format!("At most {LOOKUP_MAX} ids are allowed.")));
     }
-    let malformed = |_| Problem::new(Code::PROTOCOL, "An id must have 32 hexadecimal digits in lower case.");
-    ids.map(|id| id.parse().map_err(malformed)).collect()
+    ids.map(|id| app.user_id(id)).collect()
 }

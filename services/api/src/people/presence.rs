@@ -36,8 +36,8 @@ pub(crate) struct Presence {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct PresenceQuery {
-    /// Ids of up to 1,000 members of the channel.
-    #[schema(format = "id", max_items = 1000)]
+    /// Up to 1,000 members of the channel, each as an id or as `sub:SUBJECT`.
+    #[schema(format = "user", max_items = 1000)]
     users: Vec<String>,
 }
 
@@ -72,7 +72,7 @@ pub(crate) async fn show_presence(
     caller: Caller,
     Path(user): Path<String>,
 ) -> Result<Json<Presence>, Problem> {
-    let user: UserId = id(&user)?;
+    let user = caller.app.user_id(&user)?;
     for channel in ChannelId::of_pair(caller.bearer.tenant, caller.bearer.user, user) {
         let states = match caller.ask(frame::Online { channel, users: vec![user] }).await {
             Err(problem) if problem.is(Code::NOT_FOUND) => continue,
@@ -101,7 +101,8 @@ pub(crate) async fn list_presence(
     Json(asked): Json<PresenceQuery>,
 ) -> Result<Json<Presences>, Problem> {
     let channel = id(&channel)?;
-    let users = asked.users.iter().map(|user| id(user)).collect::<Result<Vec<UserId>, Problem>>()?;
+    let users =
+        asked.users.iter().map(|user| caller.app.user_id(user)).collect::<Result<Vec<UserId>, Problem>>()?;
     let states = caller.ask(frame::Online { channel, users: users.clone() }).await?.states;
     Ok(Json(Presences {
         users: users.into_iter().zip(states).map(|(user, state)| Presence::new(user, state)).collect(),

@@ -53,8 +53,7 @@ const PATH_PARAMETERS: &[(&str, &str, &str)] = &[
     ("{upload}", "The last part of the upload's `Location`.", "text"),
     ("members/{user}", MEMBER, "member"),
     ("bans/{user}", MEMBER, "member"),
-    ("service/users/{user}", "Id of the user, or `sub:SUBJECT`.", "user"),
-    ("{user}", "Id of the user.", "id"),
+    ("{user}", "Id of the user, or `sub:SUBJECT`.", "user"),
 ];
 
 const MEMBER: &str = "Id of the user, `sub:SUBJECT`, or `me`.";

@@ -37,7 +37,7 @@ fn keywords(form: &str) -> Option<Value> {
     let base64 = format!("{GROUP}*({ONE_BYTE}|{TWO_BYTES})?");
     let line = format!(r"[^\n{CONTROLS}]*");
     let metadata = format!("[A-Za-z0-9._-]+( {base64})?");
-    let ids = |most: usize| matching(&format!("({ID}(,{ID}){{0,{}}})?", most - 1));
+    let list = |item: &str, most: usize| matching(&format!("({item}(,{item}){{0,{}}})?", most - 1));
     Some(match form {
         "int32" | "int64" | "float" | "double" | "binary" => return None,
         "text" => json!({ "minLength": 1 }),
@@ -46,8 +46,8 @@ fn keywords(form: &str) -> Option<Value> {
 
         "id" => matching(ID),
         "id-but-zero" => except(matching(ID), &UserId::NIL.to_string()),
-        "ids-to-find" => ids(LOOKUP_MAX),
-        "ids-to-watch" => ids(WATCHED_USERS_MAX),
+        "ids-to-find" => list(&format!("({ID}|sub:[^,]+)"), LOOKUP_MAX),
+        "ids-to-watch" => list(ID, WATCHED_USERS_MAX),
         "device-id" => matching("[0-9a-f]{16}"),
         "event-id" => matching("[0-9a-f]{60}"),
         "report-id" => matching("[!-~]+"),
