@@ -57,7 +57,16 @@ mod tests {
         let tenant = Tenant(0);
         let user = UserId::NIL;
         let device = DeviceId(1);
-        ToRouter::Request(Request { id: 1, tenant, user, device, needs_consent: false, grant: None, op })
+        ToRouter::Request(Request {
+            id: 1,
+            tenant,
+            user,
+            device,
+            needs_consent: false,
+            is_of_backend: false,
+            grant: None,
+            op,
+        })
     }
 
     #[test]

@@ -91,6 +91,8 @@ pub struct Request {
     pub device: DeviceId,
     /// Whether users whom the operation adds to a channel are only invited (SPEC W-CON-1).
     pub needs_consent: bool,
+    /// Whether a backend acts for the user.
+    pub is_of_backend: bool,
     /// The factor of the user's budgets, if an administrator has granted larger ones.
     pub grant: Option<core::num::NonZeroU8>,
     /// The operation.

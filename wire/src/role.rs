@@ -45,4 +45,6 @@ pub enum Reach {
     Usual,
     /// Anyone, without their consent unless all tenants need it. Only accounts can be colleagues.
     Colleague,
+    /// As usual, but a backend acts for the user. No one inherits the channels that it creates (SPEC W-CH-9).
+    Backend,
 }

@@ -150,15 +150,37 @@ fn no_token_works_while_its_user_is_being_erased() {
     assert_eq!(Person::connect(&shop.node.websocket(), &token).status("GET", "/v1/me", Value::Null), 401);
 }
 
-/// SPEC W-AUTH-9.
+/// SPEC W-CH-9, W-CH-10 and W-AUTH-9.
 #[test]
-fn a_customer_who_inherits_a_chat_cannot_delete_it() {
+fn a_customer_does_not_inherit_a_chat_and_the_backend_appoints_its_owner() {
     let mut shop = Shop::start("");
-    let [mut seller, mut eve] = ["seller", "eve"].map(|subject| shop.user(subject));
+    let [mut seller, mut eve, mut ann] = ["seller", "eve", "ann"].map(|subject| shop.user(subject));
     let order = shop.order(&eve);
+    let of_ann = format!("{order}/members/sub:ann");
+    let message = format!(
+        "{order}/messages/{}",
+        seller.must("POST", &format!("{order}/messages"), json!({"text": "Sold."}))["seq"]
+    );
     seller.must("DELETE", &format!("{order}/members/me"), Value::Null);
-    assert_eq!(eve.status("DELETE", &order, Value::Null), 403);
-    assert_eq!(shop.backend.ask_with("DELETE", &order, &[("Throng-User", "sub:eve")], None).0, 204);
+    assert_eq!(shop.backend.ask_with("PUT", &of_ann, &[("Throng-User", "sub:eve")], None).0, 200);
+    assert_eq!(eve.get(&order)["role"], "member");
+    assert_eq!(eve.status("DELETE", &message, Value::Null), 403);
+    assert_eq!(eve.status("DELETE", &of_ann, Value::Null), 403);
+
+    let owner = json!({"role": "owner"});
+    assert_eq!(eve.status("PATCH", &format!("{order}/members/me"), owner.clone()), 403);
+    assert_eq!(shop.rival.status("PATCH", &of_ann, owner.clone()), 404);
+    assert_eq!(shop.backend.status("PATCH", &of_ann, json!({"role": "admin"})), 403);
+    assert_eq!(shop.backend.status("PATCH", &format!("{order}/members/sub:seller"), owner.clone()), 404);
+    shop.backend.must("PATCH", &of_ann, owner);
+    ann.must("DELETE", &message, Value::Null);
+    assert_eq!(ann.status("DELETE", &order, Value::Null), 403, "only the backend deletes chats");
+
+    for member in [&mut ann, &mut eve] {
+        member.must("DELETE", &format!("{order}/members/me"), Value::Null);
+    }
+    assert_eq!(shop.rival.status("DELETE", &order, Value::Null), 404);
+    assert_eq!([(); 2].map(|()| shop.backend.status("DELETE", &order, Value::Null)), [204, 404]);
 }
 
 /// SPEC W-ATT-7.

@@ -135,6 +135,7 @@ impl Node {
             user,
             device: DEVICE,
             needs_consent: false,
+            is_of_backend: false,
             grant: None,
             op,
         };

@@ -17,6 +17,7 @@ impl From<&ToRouter> for proto::ToRouter {
                 user: request.user.0.into(),
                 device: request.device.0,
                 needs_consent: request.needs_consent,
+                is_of_backend: request.is_of_backend,
                 grant: request.grant.map_or(0, |factor| factor.get().into()),
                 op: Some((&request.op).into()),
             },
@@ -61,7 +62,7 @@ impl TryFrom<proto::ToRouter> for ToRouter {
 
 /// Converts a message; fails with [`DecodeError::Unknown`] if only newer programs know it.
 fn known(message: proto::ToRouter) -> Result<ToRouter, DecodeError> {
-    let proto::ToRouter { id, user, device, tenant, needs_consent, grant, op } = message;
+    let proto::ToRouter { id, user, device, tenant, needs_consent, is_of_backend, grant, op } = message;
     // Protobuf skips unknown variants as if the field were absent.
     let op = match op.ok_or(DecodeError::Unknown("op"))? {
         RouterOp::Publish(publish) => publish.try_into()?,
@@ -72,7 +73,7 @@ fn known(message: proto::ToRouter) -> Result<ToRouter, DecodeError> {
     let user = UserId(user.into());
     let device = DeviceId(device);
     let grant = core::num::NonZeroU8::new(u8::try_from(grant).unwrap_or(u8::MAX));
-    Ok(ToRouter::Request(Request { id, tenant, user, device, needs_consent, grant, op }))
+    Ok(ToRouter::Request(Request { id, tenant, user, device, needs_consent, is_of_backend, grant, op }))
 }
 
 impl TryFrom<proto::Publish> for Op {

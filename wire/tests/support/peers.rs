@@ -283,8 +283,8 @@ fn report() -> impl Strategy<Value = GatewayReport> {
 
 fn to_router() -> impl Strategy<Value = ToRouter> {
     prop_oneof![
-        4 => (any::<u64>(), tenant(), user(), any::<(u64, bool, Option<core::num::NonZeroU8>)>(), op()).prop_map(|(id, tenant, user, (device, needs_consent, grant), op)| {
-            ToRouter::Request(Request { id, tenant, user, device: DeviceId(device), needs_consent, grant, op })
+        4 => (any::<u64>(), tenant(), user(), any::<(u64, bool, bool, Option<core::num::NonZeroU8>)>(), op()).prop_map(|(id, tenant, user, (device, needs_consent, is_of_backend, grant), op)| {
+            ToRouter::Request(Request { id, tenant, user, device: DeviceId(device), needs_consent, is_of_backend, grant, op })
         }),
         1 => channel().prop_map(|channel| ToRouter::Unsubscribe { channel }),
         1 => Just(ToRouter::PushOffer),

@@ -266,7 +266,9 @@ impl Gateway {
         let needs_consent = matches!(op, Op::Create(_) | Op::Join(_))
             && self.config.consent.includes(tenant, reach == Reach::Colleague);
         let grant = self.grant(tenant, user);
-        let message = ToRouter::Request(Request { id, tenant, user, device, needs_consent, grant, op });
+        let is_of_backend = reach == Reach::Backend;
+        let message =
+            ToRouter::Request(Request { id, tenant, user, device, needs_consent, is_of_backend, grant, op });
         self.outputs.push_back(Output::ToRouter { node, message });
     }
 

@@ -18,7 +18,7 @@ use throng_ops::status::DatabaseView;
 use throng_runtime::{Backend, nofile_limit, unix_millis};
 use throng_tokens::{ISSUER, Tokens};
 use throng_wire::link::Op;
-use throng_wire::{Code, DeviceId, Epoch, History, Tenant, UserId};
+use throng_wire::{Code, DeviceId, Epoch, History, Reach, Tenant, UserId};
 use tokio::sync::mpsc;
 
 use super::forwarder::Forwarder;
@@ -284,7 +284,7 @@ impl Host for Process {
     fn verify_service(&self, token: &str) -> Result<(String, Bearer), (Code, &'static str)> {
         let verified = self.tokens.verify_service(token, unix_millis());
         let (name, claims) = verified.map_err(|denial| self.refuse(token, denial))?;
-        Ok((name, Bearer { is_service: true, ..bearer(claims) }))
+        Ok((name, Bearer { is_service: true, reach: Reach::Backend, ..bearer(claims) }))
     }
 
     fn service_of(&self, name: &str) -> UserId {

@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use throng_wire::cause::Cause;
 use throng_wire::event::EventKind;
-use throng_wire::frame::ChannelClass;
+use throng_wire::frame::{ChannelClass, Role};
 use throng_wire::ids::{MemberNo, Seq, ServerTs, UserId};
 
 use super::rights::{Operation, authorize};
@@ -17,20 +17,20 @@ use crate::outcome::Outcome;
 pub(super) type Closed = (Seq, MemberNo, MemberNo);
 
 impl Channel {
-    /// Erases the settings, and hides all earlier events.
+    /// Erases the settings, and hides all earlier events. The service does it in the name of the first member.
     pub(crate) fn close(&mut self, disk: Disk<'_>, ts: ServerTs, user: &UserId) -> Result<Outcome, Fatal> {
-        let Some(actor) = self.members.find_present(disk, user)? else {
-            return Ok(Outcome::Refused(Cause::NotMember));
+        let (actor, role) = match self.members.find_present(disk, user)? {
+            _ if *user == UserId::SERVICE && !self.is_reserved() => (MemberNo(1), Role::Owner),
+            Some(member) => (member.number, self.role_of(&member, self.time(ts))),
+            None => return Ok(Outcome::Refused(Cause::NotMember)),
         };
         if self.class == ChannelClass::Direct {
             return Ok(Outcome::Refused(Cause::Direct));
         }
-        if let Err(cause) =
-            authorize(self.role_of(&actor, self.time(ts)), &self.rules(), self.is_held, Operation::Close)
-        {
+        if let Err(cause) = authorize(role, &self.rules(), self.is_held, Operation::Close) {
             return Ok(Outcome::Refused(cause));
         }
-        Ok(self.close_as(ts, actor.number))
+        Ok(self.close_as(ts, actor))
     }
 
     /// Does the same for a group in which no one but this user ever was, whether or not the user still is.

@@ -29,10 +29,10 @@ use crate::outcome::Outcome;
 use crate::sha256::Sha256;
 
 impl Channel {
-    /// Creates a channel, or refuses with the reason.
+    /// Creates a channel, or refuses with the reason. `creator` is the user of the request, or the service.
     pub(crate) fn create(
         disk: Disk<'_>,
-        create: &Create,
+        (create, creator): (&Create, UserId),
         ts: ServerTs,
         limits: &GroupLimits,
         keyed: Keyed,
@@ -57,8 +57,8 @@ impl Channel {
             return Ok(Err(Cause::ChannelFull));
         }
         let content = content_of(create.class, &members);
-        let Create { channel: id, tenant, user, class, .. } = *create;
-        let mut channel = Self::empty(id, tenant, class, user, content, keyed, shards);
+        let Create { channel: id, tenant, class, .. } = *create;
+        let mut channel = Self::empty(id, tenant, class, creator, content, keyed, shards);
         for (user, at) in members.iter().zip(0..) {
             let owner = at == 0 || create.class == ChannelClass::Direct;
             let role = if owner { Role::Owner } else { Role::Member };
@@ -88,7 +88,10 @@ impl Channel {
         let same = match create.class {
             // Either user may create it; the id identifies the pair.
             ChannelClass::Direct => self.class == create.class && is_direct_pair(create, &members),
-            _ => self.creator == create.user && self.content == content_of(create.class, &members),
+            _ => {
+                self.content == content_of(create.class, &members)
+                    && self.user_of(disk, MemberNo(1))? == create.user
+            }
         };
         // Another tenant learns only that the id is taken (SPEC W-TEN-1).
         let same = same && self.tenant == create.tenant;
@@ -263,8 +266,8 @@ impl Channel {
         self.find_owner(disk, ts, role == Role::Owner)
     }
 
-    /// Gives a channel without an owner a new one (SPEC W-CH-9). Anyone can join an open channel, so a user who comes after
-    /// its owner has left inherits it only if no one else is there.
+    /// Gives a channel without an owner a new one (SPEC W-CH-9), unless a backend has created it. Anyone can join an open
+    /// channel, so a user who comes after its owner has left inherits it only if no one else is there.
     pub(super) fn find_owner(
         &mut self,
         disk: Disk<'_>,
@@ -273,6 +276,7 @@ impl Channel {
     ) -> Result<(), Fatal> {
         if self.members.owners() == 0
             && !self.is_closed()
+            && self.creator != UserId::SERVICE
             && (has_owner_left || self.class != ChannelClass::Open || self.has_one_person(disk)?)
             && let Some(heir) = self.members.heir(disk, self.time(ts))?
         {

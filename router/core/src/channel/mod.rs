@@ -79,8 +79,9 @@ pub(crate) struct Channel {
     /// The creator's tenant. For users of other tenants the channel does not exist.
     pub(crate) tenant: Tenant,
     class: ChannelClass,
-    /// The creator and a fingerprint of the CREATE request, to tell a repeated CREATE from a conflicting one.
+    /// The first member, or the service if a backend has created the channel.
     creator: UserId,
+    /// A fingerprint of the CREATE request, to tell a repeated CREATE from a conflicting one.
     content: u64,
     /// Newest event. Invariant: events `1..=head` exist, each once.
     pub(crate) head: Seq,

@@ -10,7 +10,8 @@
 //! | remove, mute or ban a member, change its role | admin, and above that member |
 //! | delete the channel | owner |
 //!
-//! A muted member counts as a reader. The service reads all events of its tenant, and changes none (`Channel::reader`).
+//! A muted member counts as a reader. The service reads all events of its tenant (`Channel::reader`). It can only appoint
+//! an owner, and delete the channel.
 
 use throng_wire::Rules;
 use throng_wire::cause::Cause;

@@ -5,7 +5,7 @@ use throng_base::planted::{Bug, is_planted};
 use throng_wire::cause::Cause;
 use throng_wire::event::{EventKind, Membership, Restriction, Standing};
 use throng_wire::frame::{ChannelClass, Measure, Role};
-use throng_wire::ids::{MemberNo, ServerTs};
+use throng_wire::ids::{MemberNo, ServerTs, UserId};
 
 use super::rights::{Operation, authorize};
 use super::{Channel, Disk, MemberRecord};
@@ -37,6 +37,9 @@ impl Channel {
         ts: ServerTs,
         moderate: &Moderate,
     ) -> Result<Outcome, Fatal> {
+        if (moderate.actor, moderate.measure) == (UserId::SERVICE, Measure::Role(Role::Owner)) {
+            return self.appoint_owner(disk, ts, &moderate.user);
+        }
         let now = self.time(ts);
         let Some(actor) = self.members.find_present(disk, &moderate.actor)? else {
             return Ok(Outcome::Refused(Cause::NotMember));
@@ -67,6 +70,20 @@ impl Channel {
         }
         self.extend_measure(disk, ts, &actor, (&record, moderate.measure))?;
         self.outcome(disk, record.number)
+    }
+
+    /// Makes a member owner for the service. It has no member number, so the event names the new owner as the actor.
+    fn appoint_owner(&mut self, disk: Disk<'_>, ts: ServerTs, user: &UserId) -> Result<Outcome, Fatal> {
+        if self.class == ChannelClass::Direct {
+            return Ok(Outcome::Refused(Cause::Direct));
+        }
+        let Some(record) = self.members.find(disk, user)? else {
+            return Ok(Outcome::Refused(Cause::NeverMember));
+        };
+        match self.impose(disk, ts, &record, &record, Measure::Role(Role::Owner))? {
+            Ok(()) => self.outcome(disk, record.number),
+            Err(cause) => Ok(Outcome::Refused(cause)),
+        }
     }
 
     /// Applies a measure that `actor` may take to one record.

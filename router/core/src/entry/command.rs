@@ -154,6 +154,8 @@ commands! {
     47 PermitKey((Tenant, UserId, DeviceId)) permit_key;
     /// Adds an event that asks for the keys of messages, or passes them on.
     48 Relay((Tenant, UserId, Relay)) relay;
+    /// Makes a channel that no one inherits, because a backend appoints its owners.
+    49 CreateManaged(Create) create_managed;
 }
 
 layouts! {

@@ -110,9 +110,9 @@ fn publish() -> impl Strategy<Value = Command> {
 }
 
 fn channels() -> impl Strategy<Value = Command> {
-    let create = (id(), who(), 0..3u8, vec(id(), 0..5), any::<bool>()).prop_map(
-        |(channel, (tenant, user), class, members, needs_consent)| {
-            Command::Create(Create {
+    let create = (id(), who(), 0..3u8, vec(id(), 0..5), any::<bool>(), 0..2usize).prop_map(
+        |(channel, (tenant, user), class, members, needs_consent, kind)| {
+            [Command::Create, Command::CreateManaged][kind](Create {
                 channel: ChannelId(channel),
                 tenant,
                 user,

@@ -114,7 +114,8 @@ impl<S: StateRead> Machines<S> {
         match command {
             Command::Noop => Ok(Outcome::Done),
             Command::Publish(publish) => self.publish(shard, ts, publish, effects),
-            Command::Create(create) => self.create(shard, ts, &create, effects),
+            Command::Create(create) => self.create(shard, ts, (&create, create.user), effects),
+            Command::CreateManaged(create) => self.create(shard, ts, (&create, UserId::SERVICE), effects),
             Command::Join(change) => self.join(shard, ts, (&change, false), effects),
             Command::Invite(change) => self.join(shard, ts, (&change, true), effects),
             Command::Decisions(decisions) => self.decisions(shard, ts, &decisions, effects),
@@ -265,7 +266,7 @@ impl<S: StateRead> Machines<S> {
         &mut self,
         shard: ShardId,
         ts: ServerTs,
-        create: &Create,
+        (create, creator): (&Create, UserId),
         effects: &mut impl Effects,
     ) -> Result<Outcome, Fatal> {
         let shards = self.shard_count();
@@ -285,7 +286,7 @@ impl<S: StateRead> Machines<S> {
         }
         match Channel::create(
             (&self.state, self.shard(shard).replica),
-            create,
+            (create, creator),
             ts,
             &limits,
             self.keyed,

@@ -59,7 +59,9 @@ impl<S: StateRead> Ahead<'_, S> {
     fn command(&mut self, command: &Command) -> Result<(), Fatal> {
         match command {
             Command::Publish(publish) => self.sender(publish),
-            Command::Create(create) => self.members(&create.channel, &[create.user]),
+            Command::Create(create) | Command::CreateManaged(create) => {
+                self.members(&create.channel, &[create.user])
+            }
             Command::Join(Change { channel, actor, user, .. })
             | Command::Invite(Change { channel, actor, user, .. })
             | Command::Leave(Change { channel, actor, user, .. }) => self.members(channel, &[*actor, *user]),

@@ -135,17 +135,16 @@ impl<S: StateRead> Router<S> {
 
     /// Adds the caller to a request, and says what it counts towards. `None` for a request that gateways handle.
     fn command_for(&mut self, shard: ShardId, request: Request) -> Option<(InFlightKey, Command)> {
-        let Request { tenant, user, device, needs_consent, op, .. } = request;
+        let Request { tenant, user, device, needs_consent, is_of_backend, op, .. } = request;
         let of_channel = |channel| InFlightKey { channel, sender: None };
         let change = |channel, other| Change { channel, tenant, actor: user, user: other };
         let own = of_user(&user);
         Some(match op {
             Op::Create(frame::Create { channel, class, members }) => {
                 self.store_limits(shard);
-                (
-                    of_channel(channel),
-                    Command::Create(Create { channel, tenant, user, class, members, needs_consent }),
-                )
+                let create = Create { channel, tenant, user, class, members, needs_consent };
+                let command = if is_of_backend { Command::CreateManaged } else { Command::Create };
+                (of_channel(channel), command(create))
             }
             Op::Join(join) => {
                 self.store_limits(shard);

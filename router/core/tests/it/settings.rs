@@ -321,6 +321,35 @@ fn a_reader_does_not_inherit_a_channel() {
     assert_eq!(state(&mut replica, 2).expect("a member").0.role, Role::Reader);
 }
 
+/// SPEC W-CH-9.
+#[test]
+fn no_one_inherits_the_channel_of_a_backend_after_a_restart_either() {
+    let id = channel(1);
+    let Command::Create(create) = group(1, &[1, 2]) else { unreachable!("it creates a group") };
+    let mut replica = Replica::new();
+    for _ in 0..2 {
+        assert_eq!(replica.one(Command::CreateManaged(create.clone())), fine(2, 1));
+    }
+    replica.flush();
+    replica.crash_and_replay();
+    assert_eq!(replica.one(group(1, &[2, 1])), refused(Code::CONFLICT), "user 2 has not created it");
+    replica.apply(&[leave(id, user(1), user(1)), join(id, user(2), user(3))]);
+    assert_eq!(state(&mut replica, 2).expect("a member").0.role, Role::Member);
+
+    let by_service = |measure| {
+        Command::Moderate(Moderate {
+            channel: id,
+            tenant: Tenant(0),
+            actor: UserId::SERVICE,
+            user: user(3),
+            measure,
+        })
+    };
+    assert_eq!(replica.one(by_service(Measure::Ban(ServerTs::MAX))), refused(Code::NOT_FOUND));
+    assert_eq!(replica.one(by_service(Measure::Role(Role::Owner))), fine(5, 3));
+    assert_eq!(state(&mut replica, 3).expect("a member").0.role, Role::Owner);
+}
+
 /// SPEC W-SET-10.
 #[test]
 fn a_new_text_erases_the_previous_one_and_nothing_else() {

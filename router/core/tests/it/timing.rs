@@ -87,6 +87,7 @@ fn a_send_that_is_deferred_to_its_round_reports_the_whole_wait() {
         user: user(1),
         device,
         needs_consent: false,
+        is_of_backend: false,
         grant: None,
         op,
     });

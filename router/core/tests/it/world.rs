@@ -401,6 +401,7 @@ impl World {
             user,
             device: self.device,
             needs_consent: self.needs_consent,
+            is_of_backend: false,
             grant: None,
             op,
         };

@@ -50,9 +50,10 @@ pub fn is_for_users(method: &str, route: &str) -> bool {
 pub fn is_for_services(method: &str, route: &str) -> bool {
     parts(route).is_some_and(|parts| match parts[..] {
         ["service" | "webhooks", ..] => true,
+        ["channels", _] => matches!(method, "GET" | "DELETE"),
+        ["channels", _, "members", _] => method == "PATCH",
         ["users"]
         | ["events", _]
-        | ["channels", _]
         | ["channels", _, "events" | "members" | "bans" | "pins"]
         | ["channels", _, "messages", _, "files" | "thread"] => method == "GET",
         _ => false,

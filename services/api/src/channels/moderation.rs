@@ -1,8 +1,8 @@
 //! Roles, mutes and bans.
 
 use serde::{Deserialize, Serialize};
-use throng_wire::ServerTs;
 use throng_wire::frame::{self, Measure, MemberList, Role};
+use throng_wire::{Code, ServerTs, UserId};
 use utoipa::ToSchema;
 
 use super::Channel;
@@ -70,7 +70,7 @@ pub(crate) struct Ban {
 /// Change the role of a member, or mute a member
 ///
 /// Admins and owners may do this with members whose role is below their own. Owners may also appoint other owners. You
-/// can give up your own role, unless you are the last owner.
+/// can give up your own role, unless you are the last owner. A service token without `Throng-User` can appoint an owner.
 #[utoipa::path(patch, path = "/v1/channels/{channel}/members/{user}", tag = "channels", responses(
     (status = 200, description = "The member is as requested.", body = Channel),
     (status = 400, description = "The request is malformed.", body = Problem),
@@ -144,5 +144,9 @@ async fn moderate(
     measure: Measure,
 ) -> Result<Json<Channel>, Problem> {
     let (channel, user) = named(caller, ids)?;
+    if caller.bearer.user == UserId::SERVICE && measure != Measure::Role(Role::Owner) {
+        let sentence = "Without Throng-User, a backend can only appoint an owner. Name an admin or an owner in that header.";
+        return Err(Problem::new(Code::FORBIDDEN, sentence));
+    }
     caller.ask(frame::Moderate { channel, user, measure }).await.map(Channel::json)
 }

@@ -203,6 +203,7 @@ pub(crate) async fn change_channel(
 /// Delete a group
 ///
 /// Its settings and events become unreadable at once. Its members are then removed, and its messages and files deleted.
+/// A service token without `Throng-User` can delete any group of its tenant.
 #[utoipa::path(delete, path = "/v1/channels/{channel}", tag = "channels", responses(
     (status = 204, description = "The group is deleted."),
     (status = 403, description = "You are not an owner, or the channel is under a legal hold.", body = Problem),
@@ -214,7 +215,7 @@ pub(crate) async fn delete_channel(
     Path(channel): Path<String>,
 ) -> Result<StatusCode, Problem> {
     let channel = id(&channel)?;
-    // A managed user becomes the owner of a chat that the others have left (SPEC W-AUTH-9).
+    // SPEC W-AUTH-9
     if caller.bearer.reach == Reach::Managed {
         return Err(Problem::new(Code::FORBIDDEN, "Only the backend deletes chats. Leave the chat instead."));
     }

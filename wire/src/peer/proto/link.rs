@@ -21,6 +21,8 @@ pub(crate) struct ToRouter {
     pub(crate) needs_consent: bool,
     #[prost(uint32, tag = "6")]
     pub(crate) grant: u32,
+    #[prost(bool, tag = "7")]
+    pub(crate) is_of_backend: bool,
     #[prost(oneof = "RouterOp", tags = "10, 11, 12")]
     pub(crate) op: Option<RouterOp>,
 }
