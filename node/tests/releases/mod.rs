@@ -19,7 +19,7 @@ use throng_rig::{file, process};
 use crate::channels::Person;
 use crate::integrations::text;
 use crate::polls::client::Pending;
-use crate::rig::{self, Node, PATIENCE};
+use crate::rig::{self, Node, PATIENCE, Said};
 use crate::{assert_refused, path};
 
 /// Fields of answers that change without any request: signed URLs, and the time at which they expire.
@@ -214,44 +214,72 @@ fn the_version_and_the_status_name_the_commit_and_the_data_format() {
     assert!(checked.ends_with(&format!("has format {format}, and this program can open it\n")), "{checked}");
 }
 
+/// Runs `throng config check`. Root may use every file, so it gives up that capability.
+fn check_settings(data: &Path) -> Said {
+    let mut command = Command::new("setpriv");
+    command.args(
+        rustix::process::geteuid().is_root().then_some("--bounding-set=-dac_override,-dac_read_search"),
+    );
+    rig::run(command.arg(rig::program().get_program()).args(["config", "check", "--data-dir", path(data)]))
+}
+
+/// Returns what a node keeps at the top of its data directory, and its keys. `devices` belongs to the terminal client.
+fn own_entries(data: &Path) -> Vec<PathBuf> {
+    let all = [data, &data.join("keys")].map(|folder| file::entries(folder).expect("listed")).concat();
+    all.into_iter().filter(|entry| !entry.ends_with("devices")).collect()
+}
+
 #[test]
-fn damaged_files_and_those_of_another_user_are_found_before_a_start() {
+fn every_file_of_another_user_is_found_before_a_start() {
+    let unpacked = Unpacked::new(releases().last().expect("a release"));
+    let data = unpacked.dir.path().join("stopped");
+    assert_eq!(check_settings(&data).code, Some(0));
+    let deeper = ["log/0000000001.log", "state/CURRENT", "media/OWNER"].map(|name| data.join(name));
+    for entry in own_entries(&data).into_iter().chain(deeper) {
+        let before = fs::metadata(&entry).expect("it exists").permissions();
+        fs::set_permissions(&entry, Permissions::from_mode(0o000)).expect("set");
+        assert_refused(&check_settings(&data), 1, &[path(&entry), "Permission denied", "chown"]);
+        fs::set_permissions(&entry, before).expect("set");
+    }
+}
+
+#[test]
+fn a_node_starts_with_all_the_damage_that_its_check_accepts() {
+    let unpacked = Unpacked::new(releases().last().expect("a release"));
+    let data = unpacked.dir.path().join("stopped");
+    let claim = file::read(data.join("DATABASE")).expect("readable");
+    fs::write(data.join("DATABASE"), claim.replace(": ", ": other")).expect("written");
+    assert_refused(&check_settings(&data), 1, &["is not the one that this node had before"]);
+    fs::write(data.join("DATABASE"), claim).expect("written");
+
+    let table = file::entries(data.join("state")).expect("listed");
+    let table = table.into_iter().find(|it| it.extension() == Some("sst".as_ref()));
+    let absent = ["JOIN", "keys/token.not-before"].map(|name| data.join(name));
+    let mut refused = Vec::new();
+    for damaged in own_entries(&data).into_iter().filter(|it| it.is_file()).chain(table).chain(absent) {
+        let bytes = fs::read(&damaged);
+        fs::write(&damaged, b"\xff damaged").expect("written");
+        let said = check_settings(&data);
+        if said.code != Some(0) {
+            let name = damaged.file_name().expect("a name").to_string_lossy().into_owned();
+            assert_refused(&said, 1, &[&name]);
+            bytes
+                .map_or_else(|_| fs::remove_file(&damaged), |bytes| fs::write(&damaged, bytes))
+                .expect("restored");
+            refused.push(name);
+        }
+    }
+    assert!(
+        refused.contains(&"accounts.sqlite".into()) && refused.iter().any(|it| it.ends_with(".sst")),
+        "{refused:?}"
+    );
+    Node::start(&data, &[]).send("alice", "bob", "it works");
+}
+
+#[test]
+fn wrong_settings_are_found_before_a_start_converts_anything() {
     let unpacked = Unpacked::new(&releases()[0]);
     let data = unpacked.dir.path().join("stopped");
-    // Root may use every file, unless it gives up that capability.
-    let check = || {
-        let mut command = Command::new("setpriv");
-        command.args(
-            rustix::process::geteuid().is_root().then_some("--bounding-set=-dac_override,-dac_read_search"),
-        );
-        rig::run(command.arg(rig::program().get_program()).args([
-            "config",
-            "check",
-            "--data-dir",
-            path(&data),
-        ]))
-    };
-    assert_eq!(check().code, Some(0));
-    for name in ["log/0000000001.log", "state/CURRENT", "keys/token.pk8", "accounts.sqlite"] {
-        let set_mode =
-            |mode| fs::set_permissions(data.join(name), Permissions::from_mode(mode)).expect("set");
-        set_mode(0o200);
-        assert_refused(&check(), 1, &[name, "Permission denied", "chown"]);
-        set_mode(0o600);
-    }
-    let table = file::entries(data.join("state"))
-        .expect("listed")
-        .into_iter()
-        .find(|it| it.extension() == Some("sst".as_ref()));
-    let others = ["accounts.sqlite", "keys/token.pk8", "keys/push.pk8", "keys/dev-cert.pem"]
-        .map(|name| data.join(name));
-    for damaged in others.into_iter().chain([table.expect("a table file")]) {
-        let bytes = fs::read(&damaged).expect("readable");
-        fs::write(&damaged, "").expect("emptied");
-        assert_refused(&check(), 1, &[&damaged.file_name().expect("a name").to_string_lossy()]);
-        fs::write(&damaged, bytes).expect("written");
-    }
-
     let mut moved = rig::program();
     moved.env("THRONG_ACCOUNTS__DATABASE", "postgres://nobody@127.0.0.1:1/none");
     assert_refused(

@@ -108,6 +108,18 @@ impl Claim {
         opened
     }
 
+    /// Finds what [`Claim::settle`] would refuse, and changes nothing.
+    ///
+    /// # Errors
+    /// Why the database cannot be used.
+    pub async fn inspect(&self, database: &Database) -> Result<(), Unfit> {
+        let Some(store) = Store::new(database) else { return Ok(()) };
+        let found = self.owner_of(&store).await;
+        store.close().await;
+        let found = found?;
+        if self.takes(found.as_ref()) { Ok(()) } else { self.check(found).map(drop) }
+    }
+
     /// Returns whether the database knows the cluster with this time of founding. The first call stores it, and so does one that
     /// `replaces` it.
     ///
@@ -133,16 +145,8 @@ impl Claim {
     pub(crate) async fn open(&self, store: &Store) -> Result<(), Unfit> {
         let right = self.state().right;
         let deadline = Instant::now() + CLAIM_WAIT_MAX;
-        let mut found = match store.owner().await {
-            Err(sqlx::Error::Io(error)) if error.kind() == ErrorKind::NotFound && self.expects_database() => {
-                let advice = "correct accounts.database, or create it and start once with --adopt-database";
-                return Err(Unfit::Wrong(format!("the database of accounts is missing ({error}): {advice}")));
-            }
-            found => found?,
-        };
-        let takes =
-            right == Right::Adopt || (right == Right::Found && found.is_none() && !self.expects_database());
-        if takes {
+        let mut found = self.owner_of(store).await?;
+        if self.takes(found.as_ref()) {
             store.migrate().await?;
             let mut changes = store.0.begin().await?;
             let owner = Owner::new(self.history).map_err(sqlx::Error::Io)?;
@@ -158,6 +162,22 @@ impl Claim {
         }
         self.accept(self.check(found)?);
         Ok(store.migrate().await?)
+    }
+
+    async fn owner_of(&self, store: &Store) -> Result<Option<Owner>, Unfit> {
+        match store.owner().await {
+            Err(sqlx::Error::Io(error)) if error.kind() == ErrorKind::NotFound && self.expects_database() => {
+                let advice = "correct accounts.database, or create it and start once with --adopt-database";
+                Err(Unfit::Wrong(format!("the database of accounts is missing ({error}): {advice}")))
+            }
+            found => Ok(found?),
+        }
+    }
+
+    /// Whether the process takes a database with this owner for its cluster.
+    fn takes(&self, found: Option<&Owner>) -> bool {
+        let right = self.state().right;
+        right == Right::Adopt || (right == Right::Found && found.is_none() && !self.expects_database())
     }
 
     /// Returns the owner if it is the right one.

@@ -25,7 +25,7 @@ use super::access::{self, Access};
 use crate::error::Failure;
 use crate::serve::roles::http;
 use crate::serve::roles::router::SMALL_SEGMENT_BYTES;
-use crate::serve::start::join::JOIN_FILE;
+use crate::serve::start::join::joins;
 use crate::settings::config::Config;
 use crate::staging::{Destination, Staging, prepared};
 
@@ -91,7 +91,7 @@ pub(crate) async fn wait(
 }
 
 fn describe(config: &Config, tls: Option<&PeerTls>) -> Result<Waiting, Failure> {
-    if !config.router || !config.join.is_empty() || config.data_dir.join(JOIN_FILE).exists() {
+    if !config.router || joins(config) {
         return Err(Failure::Config(
             "--await-restore needs the storage role, an empty data directory, and all nodes in peers instead of join".into(),
         ));

@@ -1,21 +1,27 @@
 //! Checks, without changing anything, that this process can use the files of an existing data directory.
 
 use std::panic::resume_unwind;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::{fs, thread};
 
 use rustix::fs::{Access, access};
 use rustix::io::Errno;
-use throng_database::{Claim, Database, Owner};
+use throng_database::Database;
 use throng_gateway::tls::Certificate;
+use throng_runtime::noteln;
 use throng_storage::Format;
 use throng_tokens::{KEY_FILE, Tokens};
+use throng_wire::{ClusterId, History};
 
 use super::http::database;
-use super::{push, unused_accounts};
+use super::{claim, push, unused_accounts};
 use crate::error::Failure;
 use crate::keys::certificate::{DEV_CERT_FILE, DEV_KEY_FILE};
+use crate::serve::maintenance::search;
+use crate::serve::start::join::{JOIN_FILE, join_id};
+use crate::settings::accounts::DATABASE_FILE;
 use crate::settings::config::Config;
+use crate::settings::media::MEDIA_FOLDER;
 
 const WRITABLE: Access = Access::READ_OK.union(Access::WRITE_OK);
 
@@ -25,13 +31,11 @@ const WRITABLE: Access = Access::READ_OK.union(Access::WRITE_OK);
 /// # Errors
 /// The first such file.
 pub(super) fn check(config: &Config, format: &Format) -> Result<(), Failure> {
-    let dir = &config.data_dir;
-    check_file(dir, WRITABLE)?;
-    check_file(&dir.join("LOCK"), WRITABLE)?;
-    for folder in ["log", "state", "search"] {
-        check_folder(&dir.join(folder), WRITABLE)?;
-    }
+    check_rights(config)?;
     check_keys(config)?;
+    if config.data_dir.join(JOIN_FILE).exists() {
+        join_id(&config.data_dir)?;
+    }
     // The caller may be in a runtime, or in none.
     let in_runtime = || {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
@@ -42,49 +46,67 @@ pub(super) fn check(config: &Config, format: &Format) -> Result<(), Failure> {
     thread::scope(|scope| scope.spawn(in_runtime).join()).unwrap_or_else(|panic| resume_unwind(panic))
 }
 
-/// A start creates those that are missing.
+/// Finds the files of another user.
+pub(super) fn check_rights(config: &Config) -> Result<(), Failure> {
+    check_file(&config.data_dir, WRITABLE)?;
+    for path in entries(&config.data_dir).filter(|path| is_own(path)) {
+        check_with_entries(&path, WRITABLE)?;
+    }
+    if let Database::File(file) = database(config) {
+        check_file(&file, WRITABLE)?;
+    }
+    // A start creates the keys that are missing. Complete keys may be on a read-only volume.
+    check_with_entries(&config.keys, Access::READ_OK)
+}
+
+/// Whether an entry of the data directory is the node's. An operator may keep settings or copies there.
+fn is_own(path: &Path) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    name.bytes().all(|byte| byte.is_ascii_uppercase() || byte == b'_')
+        || ["log", "state", search::FOLDER, MEDIA_FOLDER, throng_acme::FOLDER].contains(&&*name)
+        || ["", "-wal", "-shm"].iter().any(|end| name.strip_prefix(DATABASE_FILE) == Some(end))
+        || (name.starts_with("audit") && name.ends_with(".log"))
+}
+
+/// Loads the keys that exist, as a start does.
 fn check_keys(config: &Config) -> Result<(), Failure> {
     let [token, certificate, key] =
         [KEY_FILE, DEV_CERT_FILE, DEV_KEY_FILE].map(|name| config.keys.join(name));
-    check_file(&token, Access::READ_OK)?;
     if token.exists() {
         Tokens::load(&config.keys, config.tokens.clone())?;
+        throng_tokens::shared_secret(&config.keys)?;
+    } else {
+        noteln!(
+            "warning: {} is missing; a start makes a new key, and then refuses all earlier tokens",
+            token.display()
+        );
     }
+    throng_tokens::not_before::read(&config.keys)?;
     if config.gateway && config.tls.is_none() && certificate.exists() && key.exists() {
         let loaded = Certificate::from_pem_files(&certificate, &key).and_then(|it| it.tcp_config());
-        loaded.map_err(|error| Failure::runtime(certificate.display(), error))?;
+        loaded.map_err(|error| {
+            Failure::runtime(format!("{} and {DEV_KEY_FILE}", certificate.display()), error)
+        })?;
     }
     push::read_key(&config.keys).map(drop)
 }
 
 async fn check_accounts(config: &Config, format: &Format) -> Result<(), Failure> {
     unused_accounts::check(config).await?;
-    let database = database(config);
-    let Database::File(file) = &database else { return Ok(()) };
-    if !config.accounts.enabled || config.adopts_database {
-        return Ok(());
-    }
-    check_file(file, WRITABLE)?;
-    let wrong = |problem: &str| {
-        let advice = "put the right one back, or name it in the settings";
-        Failure::Runtime(format!("the database of accounts {} {problem}; {advice}", file.display()))
-    };
-    let owner = if file.exists() { Owner::of(&database).await } else { Ok(None) };
-    match owner.map_err(|error| wrong(&format!("cannot be read ({error})")))? {
-        Some(Owner { history, .. })
-            if (history.cluster.0, history.epoch) != (format.cluster, format.epoch) =>
-        {
-            Err(wrong(&format!("belongs to {history}")))
-        }
-        None if config.data_dir.join(Claim::FILE).exists() => Err(wrong("is missing or empty")),
-        _ => Ok(()),
-    }
+    let history = History { cluster: ClusterId(format.cluster), epoch: format.epoch };
+    claim::inspect(config, history).await
 }
 
-fn check_folder(folder: &Path, wanted: Access) -> Result<(), Failure> {
-    check_file(folder, wanted)?;
-    let paths = fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path());
-    paths.filter(|path| path.is_file()).try_for_each(|path| check_file(&path, wanted))
+/// Checks a file, or a folder with what is directly in it. The root of a file system has a folder that only root may use.
+fn check_with_entries(path: &Path, wanted: Access) -> Result<(), Failure> {
+    check_file(path, wanted)?;
+    entries(path)
+        .filter(|entry| !entry.ends_with("lost+found"))
+        .try_for_each(|entry| check_file(&entry, wanted))
+}
+
+fn entries(folder: &Path) -> impl Iterator<Item = PathBuf> {
+    fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path())
 }
 
 /// A file may be missing, because it is optional or a running node has just removed it.

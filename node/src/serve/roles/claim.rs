@@ -9,9 +9,10 @@ use throng_observability::status::cluster_view;
 use throng_ops::health::Component;
 use throng_wire::History;
 use tokio::task::spawn_blocking;
+use tokio::time::timeout;
 
 use crate::error::Failure;
-use crate::serve::start::join::JOIN_FILE;
+use crate::serve::start::join::joins;
 use crate::settings::config::Config;
 
 /// How long the database may delay the start. It includes the wait for the first node of a new cluster.
@@ -28,38 +29,68 @@ const REFOUNDED: &str = "the database of accounts is older than all chats, so th
 /// # Errors
 /// [`Failure::Config`] if it is the wrong one, [`Failure::Runtime`] if the data directory cannot be read.
 pub(crate) async fn settle(config: &Config, history: History) -> Result<Arc<Claim>, Failure> {
+    let (claim, database) = load(config, history)?;
+    if let Some(database) = database {
+        if config.adopts_database {
+            tracing::warn!(
+                "--adopt-database accepts any database of accounts; leave it out at the next start"
+            );
+        }
+        if let Ok(Err(unfit)) = timeout(CHECK_TIME_MAX, claim.settle(&database)).await
+            && stops_start(config, &unfit)
+        {
+            return Err(Failure::Config(unfit.into_sentence()));
+        }
+    }
+    Ok(Arc::new(claim))
+}
+
+/// Finds what [`settle`] would refuse, and changes nothing. It also refuses a damaged SQLite file, which does not recover
+/// as a server that is down may.
+///
+/// # Errors
+/// [`Failure`] with the reason.
+pub(super) async fn inspect(config: &Config, history: History) -> Result<(), Failure> {
+    let (claim, Some(database)) = load(config, history)? else { return Ok(()) };
+    let Ok(Err(unfit)) = timeout(CHECK_TIME_MAX, claim.inspect(&database)).await else { return Ok(()) };
+    match &database {
+        Database::File(file) if matches!(unfit, Unfit::Down(_)) || stops_start(config, &unfit) => {
+            Err(Failure::Runtime(format!("cannot use {}: {}", file.display(), unfit.into_sentence())))
+        }
+        _ if stops_start(config, &unfit) => Err(Failure::Runtime(unfit.into_sentence())),
+        _ => Ok(()),
+    }
+}
+
+/// Returns the claim of this process, and the database if the process uses one.
+fn load(config: &Config, history: History) -> Result<(Claim, Option<Database>), Failure> {
     let accounts = &config.accounts;
     let file = config.data_dir.join(Claim::FILE);
-    let has_joined = !config.join.is_empty() || config.data_dir.join(JOIN_FILE).exists();
     // If every process could take an empty database, a mistyped URL would give the cluster a second one.
-    let is_first = !has_joined && config.peers.keys().all(|node| *node >= config.node);
+    let is_first = !joins(config) && config.peers.keys().all(|node| *node >= config.node);
     let right = match (config.adopts_database, is_first) {
         (true, _) => Right::Adopt,
         (false, true) => Right::Found,
         (false, false) => Right::None,
     };
-    let claim = Claim::load(history, &config.data_dir, right);
-    let claim =
-        Arc::new(claim.map_err(|error| Failure::runtime(format!("cannot read {}", file.display()), error))?);
+    let claim = Claim::load(history, &config.data_dir, right)
+        .map_err(|error| Failure::runtime(format!("cannot read {}", file.display()), error))?;
     let is_used = config.gateway || accounts.postgres.is_some() || accounts.file.is_some();
-    if !accounts.enabled || !is_used {
-        return Ok(claim);
-    }
-    if right == Right::Adopt {
-        tracing::warn!("--adopt-database accepts any database of accounts; leave it out at the next start");
-    }
-    match super::http::database(config) {
-        Database::None(_) if claim.expects_database() => Err(Failure::Config(format!(
+    match (accounts.enabled && is_used).then(|| super::http::database(config)) {
+        Some(Database::None(_)) if claim.expects_database() => Err(Failure::Config(format!(
             "this node had a database of accounts, but its settings name none: set accounts.database or accounts.file, \
              or remove {} to run without accounts",
             file.display()
         ))),
-        database => match tokio::time::timeout(CHECK_TIME_MAX, claim.settle(&database)).await {
-            Ok(Err(Unfit::Wrong(sentence))) => Err(Failure::Config(sentence)),
-            // A founding node may start long before the first one.
-            Ok(Err(Unfit::Unclaimed(sentence))) if has_joined => Err(Failure::Config(sentence)),
-            _ => Ok(claim),
-        },
+        database => Ok((claim, database)),
+    }
+}
+
+fn stops_start(config: &Config, unfit: &Unfit) -> bool {
+    match unfit {
+        Unfit::Wrong(_) => true,
+        Unfit::Unclaimed(_) => joins(config), // a founding node may start long before the first one
+        Unfit::Down(_) => false,
     }
 }
 

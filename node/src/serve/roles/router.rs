@@ -31,7 +31,7 @@ use crate::error::Failure;
 use crate::random::{random_id, random_u64};
 use crate::serve::maintenance::{Maintenance, Purger, Schedule, Scrubber, search};
 use crate::serve::start::facts::ClusterFacts;
-use crate::serve::start::join::{self, Enrolled, JOIN_FILE, join_id};
+use crate::serve::start::join::{self, Enrolled, JOIN_FILE, join_id, joins};
 use crate::serve::start::links;
 use crate::settings::config::Config;
 use crate::settings::files;
@@ -86,7 +86,7 @@ impl RouterRole {
     ) -> Result<Self, Failure> {
         // Before the data directory is touched. No one would answer on it while the node joins.
         drop(bind(config.peer_listen)?);
-        let found = read_format(&config.data_dir).map_err(refused)?;
+        let found = format_of(config)?;
         // After a conversion, the previous program could no longer take over from a start that fails.
         if let Some(format) = found.as_ref().filter(|format| needs_conversion(&config.data_dir, format)) {
             files::check(config)?;
@@ -275,10 +275,6 @@ fn drawn_id(config: &Config) -> Result<Option<JoinId>, Failure> {
     joins(config).then(|| join_id(&config.data_dir)).transpose()
 }
 
-fn joins(config: &Config) -> bool {
-    !config.join.is_empty() || config.data_dir.join(JOIN_FILE).exists()
-}
-
 /// A node that has joined keeps the number that it was given, unless the settings name one.
 fn take_number(config: &mut Config, found: Option<&Format>) {
     if let Some(found) = found.filter(|_| !config.is_numbered) {
@@ -292,7 +288,7 @@ fn take_number(config: &mut Config, found: Option<&Format>) {
 /// The reason why [`RouterRole::start`] would refuse the directory. Damage in the log or in the rows is not found.
 pub(crate) fn check_data(mut config: Config, tls: Option<&PeerTls>) -> Result<String, Failure> {
     let dir = config.data_dir.clone();
-    let found = read_format(&dir).map_err(refused)?;
+    let found = format_of(&config)?;
     if joins(&config) {
         take_number(&mut config, found.as_ref());
     }
@@ -408,6 +404,12 @@ fn open_options(
         options.foreign.extend(config.keys.file_name().map(|name| name.to_string_lossy().into_owned()));
     }
     Ok(options)
+}
+
+/// If the file cannot be read, the cause is usually a start as root.
+fn format_of(config: &Config) -> Result<Option<Format>, Failure> {
+    read_format(&config.data_dir)
+        .map_err(|error| access::check_rights(config).err().unwrap_or(refused(error)))
 }
 
 fn refused(error: OpenError) -> Failure {

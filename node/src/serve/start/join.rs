@@ -157,8 +157,7 @@ pub(crate) struct Enrolled {
 
 /// Whether the process has begun its cluster as a single node.
 pub(crate) fn is_alone(config: &Config) -> bool {
-    let has_others =
-        config.peers.len() > 1 || !config.join.is_empty() || config.data_dir.join(JOIN_FILE).exists();
+    let has_others = config.peers.len() > 1 || joins(config);
     config.router && !has_others
 }
 
@@ -249,6 +248,11 @@ fn enroll_at(
             _ => {}
         }
     }
+}
+
+/// Whether this node joins a cluster, or has joined one.
+pub(crate) fn joins(config: &Config) -> bool {
+    !config.join.is_empty() || config.data_dir.join(JOIN_FILE).exists()
 }
 
 /// Returns the random id of this node, which is created on first use and stored in the data directory.
