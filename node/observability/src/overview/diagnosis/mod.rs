@@ -27,6 +27,9 @@ use super::totals::is_covered;
 /// Messages are slow if they use the error budget this many times too fast.
 const BURN: f64 = 6.0;
 
+/// A disk that is fuller than this may be why components fail. Below it, the warning must not hide their reasons.
+const DISK_FULL: f64 = 0.97;
+
 /// Fewer late or refused messages than this prove nothing, however few messages there are.
 const BAD_MIN: u64 = 5;
 
@@ -65,10 +68,11 @@ fn verdicts(cluster: &Cluster) -> impl Iterator<Item = Diagnosis> {
         gateways::uncertified,
         suffering,
         unknown,
-        full_disk,
+        |cluster: &Cluster| full_disk(cluster, DISK_FULL),
         components::different_stores,
         components::different_push_keys,
         components::any,
+        |cluster: &Cluster| full_disk(cluster, DISK_MAX),
         blind,
     ];
     rules.into_iter().filter_map(move |rule| rule(cluster))
@@ -216,11 +220,11 @@ fn blind(cluster: &Cluster) -> Option<Diagnosis> {
     is_blind.then(|| verdict(Level::Unknown, "No node measures messages", [Some(advice.to_owned())]))
 }
 
-fn full_disk(cluster: &Cluster) -> Option<Diagnosis> {
+fn full_disk(cluster: &Cluster, share: f64) -> Option<Diagnosis> {
     let disks = cluster.answering().map(|member| (member.id, member.report.disk_used()));
     // Whole percents, so that the headline does not alternate between nodes that share a disk.
     let (node, used) =
-        disks.max_by_key(|(_, used)| (100.0 * used).ceil() as u64).filter(|(_, used)| *used > DISK_MAX)?;
+        disks.max_by_key(|(_, used)| (100.0 * used).ceil() as u64).filter(|(_, used)| *used > share)?;
     let headline = format!("The disk of node {node} is {:.0} % full", 100.0 * used);
     let advice = "Free some space before the node has to refuse writes.".to_owned();
     Some(Diagnosis {

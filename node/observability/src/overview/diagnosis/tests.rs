@@ -433,6 +433,19 @@ fn the_headline_names_the_cause_among_the_components_that_fail() {
 }
 
 #[test]
+fn a_disk_hides_a_failure_only_if_it_may_be_its_cause() {
+    let search = throng_ops::health::Component::Search;
+    let mut scene = Scene::new(10);
+    scene.reports[1].health.insert(search, Some("a reason".into()));
+    scene.reports[1].resources.disk_size_bytes = Some(100);
+    for (free, headline) in [(15, search.headline()), (2, "The disk of node 2 is 98 % full")] {
+        scene.reports[1].resources.disk_free_bytes = Some(free);
+        let found = scene.says(Level::Degraded, headline, None);
+        assert_eq!(found.reason.matches("Also:").count(), 1, "{found:?}");
+    }
+}
+
+#[test]
 fn slow_messages_do_not_hide_a_failure() {
     let push = throng_ops::health::Component::Push;
     let [present, past] = [60, 290].map(|seconds| {
