@@ -415,7 +415,9 @@ impl Driver {
     fn drain(&mut self) {
         loop {
             self.carry_out();
-            let Some(command) = self.stalled.take().or_else(|| self.keeper.as_mut()?.take_durable()) else {
+            let Some(command) =
+                self.stalled.take().or_else(|| self.keeper.as_mut()?.take_durable(&mut self.machine))
+            else {
                 return;
             };
             self.publish(self.now(), command);

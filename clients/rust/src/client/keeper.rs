@@ -9,6 +9,7 @@
 //! changes that gather behind it share the next. A failed commit is final: the client then refuses further sends.
 
 use std::collections::VecDeque;
+use std::time::Instant;
 
 use throng_client_core::{Client as Machine, ClientEvent, Reason, SavedSend, Session};
 use throng_wire::{ClientMsgId, Code, DeviceId, Epoch, Seq, UserId};
@@ -26,12 +27,14 @@ pub(crate) struct Keeper {
     store: Store,
     _lease: OwnedMutexGuard<()>,
     owner: Option<(UserId, DeviceId)>,
-    /// The id that the machine will give to the next send that is not in `sends`. Zero until it is known.
+    /// The id of the next send that is not in `sends`. Zero until it is known.
     next_id: ClientMsgId,
+    /// The server's time at the last WELCOME, in Unix milliseconds, and when that was.
+    server_time: (u64, Instant),
     epoch: Epoch,
     had_session: bool,
     /// Sends on their way to the machine, in the order of their ids.
-    sends: VecDeque<PublishCommand>,
+    sends: VecDeque<(ClientMsgId, PublishCommand)>,
     /// Number of sends at the front that are durable, and of those after them that are in the commit in progress.
     durable: usize,
     committing: usize,
@@ -59,6 +62,7 @@ impl Keeper {
             _lease,
             owner: contents.owner,
             next_id: contents.next_id,
+            server_time: (0, Instant::now()),
             epoch: Epoch(0),
             had_session: false,
             sends: VecDeque::new(),
@@ -91,14 +95,16 @@ impl Keeper {
             content,
             answered: false,
         }));
+        self.sends.push_back((self.next_id, command));
         self.next_id.0 += 1;
-        self.sends.push_back(command);
     }
 
-    /// Returns the next send for the machine.
-    pub(crate) fn take_durable(&mut self) -> Option<PublishCommand> {
+    /// Returns the next send, and prepares the machine to give it the id that it is stored with.
+    pub(crate) fn take_durable(&mut self, machine: &mut Machine) -> Option<PublishCommand> {
         self.durable = self.durable.checked_sub(1)?;
-        self.sends.pop_front()
+        let (id, command) = self.sends.pop_front()?;
+        machine.skip_ids_to(id);
+        Some(command)
     }
 
     /// Clears the store if it belongs to another user or device. Returns true if it did: the machine must then start
@@ -118,10 +124,12 @@ impl Keeper {
     /// Notes what an event of the machine changes.
     pub(crate) fn event(&mut self, event: &ClientEvent, machine: &Machine) {
         let change = match *event {
-            ClientEvent::Connected(Session { user, device, epoch, .. }) => {
+            ClientEvent::Connected(Session { user, device, epoch, time_ms, .. }) => {
                 if self.next_id == ClientMsgId(0) {
                     self.next_id = machine.saved_state().next_client_msg_id;
                 }
+                self.server_time = (time_ms, Instant::now());
+                self.skip_used_ids();
                 self.owner = Some((user, device));
                 self.epoch = epoch;
                 self.had_session = true;
@@ -138,6 +146,15 @@ impl Keeper {
                 Change::LoggedOut
             }
             ClientEvent::Disconnected { .. } => return self.had_session = false,
+            ClientEvent::SendFailed {
+                channel,
+                client_msg_id,
+                code: Code::UNKNOWN_OUTCOME | Code::CONFLICT,
+                ..
+            } => {
+                self.skip_used_ids();
+                Change::Answered(channel, client_msg_id)
+            }
             ClientEvent::Acked { channel, client_msg_id, .. }
             | ClientEvent::SendFailed { channel, client_msg_id, .. } => {
                 Change::Answered(channel, client_msg_id)
@@ -158,6 +175,12 @@ impl Keeper {
             _ => return,
         };
         self.changes.push(change);
+    }
+
+    /// The store may be an old copy, or another program may send as this device. The server's clock is above all ids that they have used.
+    fn skip_used_ids(&mut self) {
+        let (time_ms, at) = self.server_time;
+        self.next_id = self.next_id.max(ClientMsgId(time_ms * 1_000 + at.elapsed().as_micros() as u64));
     }
 
     /// Starts a commit if there are changes, and waits for the end of the one in progress. Cancel safe.
@@ -204,9 +227,9 @@ impl Keeper {
         if let Err(error) = result {
             tracing::warn!(%error, "the client accepts no more sends");
             self.has_failed = true;
-            return self.sends.drain(self.durable..).for_each(|command| command.refuse(Error::Store));
+            return self.sends.drain(self.durable..).for_each(|(_, command)| command.refuse(Error::Store));
         }
-        self.sends.range_mut(self.durable..self.durable + count).for_each(PublishCommand::accept);
+        self.sends.range_mut(self.durable..self.durable + count).for_each(|(_, command)| command.accept());
         self.durable += count;
     }
 }

@@ -283,3 +283,22 @@ async fn a_client_that_starts_offline_accepts_messages_and_a_later_one_sends_the
         client.close().await.expect("closed");
     }
 }
+
+#[tokio::test]
+async fn an_old_copy_of_the_store_uses_no_id_again() {
+    let node = Node::start("");
+    let send = async |text: &'static str| {
+        let store = open(&file(&node)).await;
+        let client = connect(&node, "alice", &store).await;
+        let channel = client.open(UserId::of("throng", "alice")).await.expect("opened").channel;
+        let seq = soon(client.publish(channel, text)).await.expect("stored").seq;
+        client.close().await.expect("closed");
+        store.close().await.expect("closed");
+        seq
+    };
+    send("first").await;
+    let old = fs::read(file(&node)).expect("readable");
+    let before = send("yes").await;
+    fs::write(file(&node), old).expect("written");
+    assert_eq!(send("yes").await, before.next());
+}

@@ -249,6 +249,11 @@ impl Client {
         Ok(id)
     }
 
+    /// Gives the next send this id, unless the counter is already above it. Ids may have gaps (SPEC W-PUB-1).
+    pub fn skip_ids_to(&mut self, id: ClientMsgId) {
+        self.next_client_msg_id = self.next_client_msg_id.max(id);
+    }
+
     /// Transmits a send again under the same id, even if it was already answered. The channel answers with the number
     /// it assigned first (contract C3), reported as [`ClientEvent::RepeatAcked`]. This is for tests and load
     /// generators.
