@@ -33,9 +33,12 @@ pub(super) fn mentions(own: &str, text: &str, most: usize) -> Vec<Mention> {
     mentions
 }
 
-/// The parts of a text outside code.
+/// The parts of a text outside code. A single backtick without a partner, as in "can`t", begins none.
 fn prose(text: &str) -> impl Iterator<Item = &str> {
-    text.split("```").step_by(2).flat_map(|part| part.split('`').step_by(2))
+    text.split("```").step_by(2).flat_map(|part| {
+        let unpaired = part.rsplit_once('`').filter(|_| part.matches('`').count() % 2 == 1);
+        part.split('`').step_by(2).chain(unpaired.map(|(_, after)| after))
+    })
 }
 
 fn is_of_name(letter: char) -> bool {
@@ -63,6 +66,7 @@ mod tests {
         for (payload, expected) in [
             (json!({"text": "<!channel> and <@ann>, @ben."}), vec![Everyone, name("ann"), name("ben")]),
             (json!({"attachments": [{"text": "<!here|here> fix @ann"}]}), vec![Everyone]),
+            (json!({"text": "`@ann` can`t connect <!here>"}), vec![Everyone]),
             (json!({"blocks": [broadcast]}), vec![Everyone]),
             (json!({"text": "@a @b @c @d @all"}), vec![name("a"), name("b"), name("c"), Everyone]),
             (json!({"text": "`<!channel>` ```\n@all\n``` ann@here.example https://a.example/@all"}), vec![]),

@@ -4,7 +4,7 @@
 mod mentions;
 mod mrkdwn;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 pub use self::mentions::Mention;
 use self::mentions::mentions;
@@ -21,7 +21,7 @@ pub struct Message {
 
 /// Returns the message with up to `names_max` mentions by name, or `None` if the payload has nothing to show.
 pub fn render(payload: &Value, names_max: usize) -> Option<Message> {
-    let mut payload = normalised(payload)?;
+    let mut payload = normalised(unwrapped(payload).as_ref().unwrap_or(payload))?;
     let [own, own_blocks, attachments] = ["text", "blocks", "attachments"].map(|name| payload[name].take());
     let has_markup = payload["mrkdwn"] != false;
     let own = if has_markup { text(&own) } else { escaped(own.as_str().unwrap_or_default()) };
@@ -46,12 +46,21 @@ pub fn render(payload: &Value, names_max: usize) -> Option<Message> {
     (!text.is_empty()).then_some(Message { text, mentions })
 }
 
+/// Returns the payload of a program that sends the field of the form as JSON.
+fn unwrapped(form: &Value) -> Option<Value> {
+    match form.as_object().filter(|fields| fields.len() == 1)?.get("payload")? {
+        Value::String(text) => serde_json::from_str(text).ok(),
+        payload => Some(payload.clone()),
+    }
+}
+
 /// Returns a payload that is an object, with lists that were sent as JSON texts or as single items in their usual form, and without reserved characters.
 fn normalised(payload: &Value) -> Option<Value> {
     let mut payload = Value::Object(payload.as_object()?.clone());
     for name in ["blocks", "attachments"] {
-        if let Some(list) = payload[name].as_str().and_then(|list| serde_json::from_str(list).ok()) {
-            payload[name] = list;
+        if let Some(list) = payload[name].as_str() {
+            payload[name] =
+                serde_json::from_str(list).unwrap_or_else(|_| json!({"type": "section", "text": list}));
         }
         if payload[name].is_object() {
             payload[name] = Value::Array(vec![payload[name].take()]);
@@ -62,7 +71,10 @@ fn normalised(payload: &Value) -> Option<Value> {
         match value {
             Value::String(text) => text.retain(|letter| !is_reserved(letter)),
             Value::Array(items) => values.extend(items),
-            Value::Object(fields) => values.extend(fields.values_mut()),
+            Value::Object(fields) => {
+                fields.retain(|name, _| !name.contains(is_reserved));
+                values.extend(fields.values_mut());
+            }
             Value::Null | Value::Bool(_) | Value::Number(_) => {}
         }
     }
@@ -71,13 +83,8 @@ fn normalised(payload: &Value) -> Option<Value> {
 
 /// An attachment becomes a quote.
 fn attachment(it: &Value) -> String {
-    let value = |value: &Value| match value {
-        Value::Array(_) | Value::Object(_) => or(text(value), || escaped(&value.to_string())),
-        _ => text(value),
-    };
-    let field = |field: &Value| after(bold(&field["title"]), ": ", value(&field["value"]));
     let title = join([bold(&it["title"]), address(&it["title_link"])], "\n");
-    let body = join([text(&it["text"]), blocks(it)].into_iter().chain(items(&it["fields"]).map(field)), "\n");
+    let body = join([text(&it["text"]), blocks(it), fields(&it["fields"])], "\n");
     let body = if title.is_empty() { or(body, || text(&it["fallback"])) } else { body };
     let content = join([title, text(&it["author_name"]), body], "\n");
     let mark = it["color"].as_str().filter(|_| !content.is_empty()).and_then(mark_of).unwrap_or_default();
@@ -89,6 +96,29 @@ fn attachment(it: &Value) -> String {
     ];
     let quoted = join(lines, "\n");
     join([text(&it["pretext"])].into_iter().chain(quoted.lines().map(|line| format!("> {line}"))), "\n")
+}
+
+/// Slack takes a list of titles with values. Programs also send one of them, a plain text, or a map from titles to values.
+fn fields(it: &Value) -> String {
+    let line = |title: &Value, value: &Value| {
+        let is_nested = value.is_array() || value.is_object();
+        after(
+            bold(title),
+            ": ",
+            or(text(value), || if is_nested { escaped(&value.to_string()) } else { String::new() }),
+        )
+    };
+    match it {
+        Value::Array(list) => join(list.iter().map(fields), "\n"),
+        Value::Object(field) if field.contains_key("title") || field.contains_key("value") => {
+            line(&it["title"], &it["value"])
+        }
+        Value::Object(_) if it["text"].is_string() && it["type"].is_string() => text(it),
+        Value::Object(map) => {
+            join(map.iter().map(|(title, value)| line(&title.as_str().into(), value)), "\n")
+        }
+        _ => text(it),
+    }
 }
 
 /// The colours of traffic lights say how things are. Other colours are decoration.
@@ -131,6 +161,9 @@ fn block(it: &Value) -> String {
         }
         "context" | "actions" => elements(&it["elements"]),
         "image" => link(&text(&it["alt_text"]), &address(&it["image_url"])),
+        "video" => link(&text(&it["title"]), &or(address(&it["title_url"]), || address(&it["video_url"]))),
+        "channel" => escaped(&format!("#{}", it["channel_id"].as_str().unwrap_or_default())),
+        "usergroup" => escaped(it["usergroup_id"].as_str().unwrap_or_default()),
         "button" if !it["url"].is_string() => String::new(), // nothing would answer it
         "button" | "link" => link(&text(&it["text"]), &address(&it["url"])),
         "emoji" => markdown(&format!(":{}:", text(&it["name"]))),
@@ -176,6 +209,7 @@ fn text(value: &Value) -> String {
         Value::Number(_) | Value::Bool(_) => value.to_string(),
         Value::Object(_) if value["type"] == "plain_text" => plain(verbatim(value).trim()),
         Value::Object(_) => text(&value["text"]),
+        Value::Array(lines) if lines.iter().all(Value::is_string) => join(lines.iter().map(text), "\n"),
         Value::Null | Value::Array(_) => String::new(),
     }
 }
@@ -203,8 +237,6 @@ fn join(parts: impl IntoIterator<Item = String>, separator: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use serde_json::json;
-
     use super::*;
 
     fn render(payload: &Value) -> Option<String> {
@@ -229,6 +261,15 @@ mod tests {
             ),
             (json!({"attachments": [{"author_name": "CI", "fallback": "red"}]}), "> CI\n> red"),
             (json!({"attachments": {"fields": [{"title": "Hosts", "value": [1, 2]}]}}), "> **Hosts**: [1,2]"),
+            (json!({"text": "up", "fields": {"title": "Host", "value": "db1"}}), "up\n\n> **Host**: db1"),
+            (json!({"text": "up", "fields": [{"Host": "db1"}, "slowly"]}), "up\n\n> **Host**: db1\n> slowly"),
+            (
+                json!({"blocks": [{"type": "video", "title": "Run", "video_url": "https://a.example"}]}),
+                "[Run](https://a.example)",
+            ),
+            (json!({"text": ["a", "b"], "attachments": "not JSON"}), "a\nb\n\n> not JSON"),
+            (json!({"payload": {"text": "inside"}}), "inside"),
+            (json!({"payload": r#"{"text": "inside"}"#}), "inside"),
             (json!({"blocks": [table, date]}), "| Test | State |\n| --- | --- |\n| a\\|b | red |\nMonday"),
         ] {
             assert_eq!(render(&payload).as_deref(), Some(expected), "{payload}");

@@ -201,6 +201,12 @@ fn doubled(text: &str, mark: char) -> String {
     out + rest
 }
 
+/// Whether a text has the form of an id or a command, such as `C024BE7LR` or `date^1^{date} at {time}`.
+fn is_of_slack(name: &str) -> bool {
+    let word = name.split('^').next().unwrap_or_default();
+    word.chars().all(|letter| letter.is_alphanumeric() || "._-".contains(letter))
+}
+
 /// Converts `<url|label>`, `<!here>`, `<@user>` and `<#channel|name>`, if their label is wanted.
 fn links(text: &str, is_wanted: fn(&str) -> bool) -> String {
     let convert = |part: &str| {
@@ -208,6 +214,7 @@ fn links(text: &str, is_wanted: fn(&str) -> bool) -> String {
         let (target, label) = within.split_once('|').unwrap_or((within, ""));
         let shown = match target.strip_prefix(['!', '@', '#']) {
             _ if !is_wanted(label) => return None,
+            Some(name) if !label.is_empty() && !is_of_slack(name) => return None, // such as <![CDATA[a | b]]>
             Some(name @ ("channel" | "here" | "everyone")) if target.starts_with('!') => mention(name),
             Some(name)
                 if target.starts_with('@') && (label.is_empty() || label.eq_ignore_ascii_case(name)) =>
@@ -217,7 +224,10 @@ fn links(text: &str, is_wanted: fn(&str) -> bool) -> String {
             Some(_) if label.is_empty() && target.starts_with('!') => return None, // such as <!DOCTYPE html>
             Some(_) if label.is_empty() => target.to_owned(),
             Some(_) => label.to_owned(),
-            None if ["http://", "https://", "mailto:"].iter().any(|it| target.starts_with(it)) => {
+            None if ["http://", "https://", "mailto:"]
+                .iter()
+                .any(|it| target.to_ascii_lowercase().starts_with(it)) =>
+            {
                 link(label, target)
             }
             None => return None,
@@ -266,6 +276,7 @@ mod tests {
             "*é",
             "rm *.log,*.tmp",
             "<!DOCTYPE html>",
+            "<![CDATA[disk full | db1]]>",
             "arn:aws:x:1",
             "https://a.example/:x:/r?a=~'x',b=~'y'&c=*,d=*&e",
         ] {

@@ -259,13 +259,19 @@ pub(crate) async fn post_to_hook(
 
 /// Programs often state a wrong content type, so the body alone decides.
 fn message_of(body: &[u8]) -> Result<Message, Problem> {
+    if body.starts_with(b"\x1f\x8b") {
+        return Err(Problem::new(Code::PROTOCOL, "The body is compressed with gzip. Send it uncompressed."));
+    }
     let in_form = || {
         let field = form::fields(body).into_iter().flatten().find(|field| field.name == "payload");
         let encoded = || Some(form_urlencoded::parse(body).find(|(name, _)| name == "payload")?.1);
         field.map(|field| form::text(field.value)).or_else(encoded)
     };
+    // `curl -d` does not encode the field, so an ampersand would end it.
+    let unencoded = || throng_wire_json::parse(&form::text(body.strip_prefix(b"payload=")?)).ok();
     let payload = throng_wire_json::parse(&form::text(body))
-        .or_else(|error| throng_wire_json::parse(&in_form().ok_or(error)?));
+        .or_else(|error| throng_wire_json::parse(&in_form().ok_or(error)?))
+        .or_else(|error| unencoded().ok_or(error));
     let malformed = |error| format!("Send JSON, or a form with JSON in the field payload: {error}.");
     let payload = payload.map_err(|error| Problem::new(Code::PROTOCOL, malformed(error)))?;
     let empty =
