@@ -159,9 +159,14 @@ fn new_id(caller: &Caller, key: Option<&str>) -> Result<ChannelId, Problem> {
 /// # Errors
 /// LIMIT if it is not in `1..=most`.
 pub(crate) fn limit(given: Option<u16>, default: u16, most: usize) -> Result<u16, Problem> {
+    named_limit("limit", given, default, most)
+}
+
+/// Does the same for a parameter with another name.
+fn named_limit(name: &str, given: Option<u16>, default: u16, most: usize) -> Result<u16, Problem> {
     let limit = given.unwrap_or(default);
     match (1..=most).contains(&usize::from(limit)) {
         true => Ok(limit),
-        false => Err(Problem::new(Code::LIMIT, format!("The limit must be from 1 to {most}."))),
+        false => Err(Problem::new(Code::LIMIT, format!("`{name}` must be from 1 to {most}."))),
     }
 }

@@ -18,8 +18,8 @@ use crate::app::caller::{Caller, Unchecked};
 use crate::app::compression::{GZIP_BYTES, Packer, Part, respond};
 use crate::app::extract::Query;
 use crate::channels::events::Event;
-use crate::channels::limit;
 use crate::channels::list::{self, Row};
+use crate::channels::{limit, named_limit};
 use crate::limits::{
     INBOX_BYTES_MAX, INBOX_CHANNELS_FIT, INBOX_CHANNELS_MAX, INBOX_EVENTS, INBOX_EVENTS_MAX,
     INBOX_PACKED_MAX, INBOX_RECENT, INBOX_RECENT_MAX,
@@ -112,8 +112,8 @@ pub(crate) async fn read_inbox(
         Some(_) => return Err(Problem::new(Code::STALE_EPOCH, "Begin without a cursor.")),
     };
     let depth = Depth {
-        channels: limit(range.recent, INBOX_RECENT as u16, INBOX_RECENT_MAX)?.into(),
-        events: limit(range.events, INBOX_EVENTS, INBOX_EVENTS_MAX)?,
+        channels: named_limit("recent", range.recent, INBOX_RECENT as u16, INBOX_RECENT_MAX)?.into(),
+        events: named_limit("events", range.events, INBOX_EVENTS, INBOX_EVENTS_MAX)?,
     };
     let limit = limit(range.limit, INBOX_CHANNELS_MAX as u16, INBOX_CHANNELS_MAX)?;
     // Only the shard knows the cursor of a shorter page, and asking for it later would take another round trip.
