@@ -115,7 +115,8 @@ fn record(dir: &Path) -> Answers {
     };
     let is_over = AtomicBool::new(false);
     thread::scope(|scope| {
-        let (node, is_over) = (&node, &is_over);
+        let node = &node;
+        let is_over = &is_over;
         fill_outbox(node, is_over, || {
             for number in 0..3 {
                 scope.spawn(move || keep_busy(node, number, is_over));

@@ -135,7 +135,7 @@ impl Attributes {
         self.with(FILES, &value)
     }
 
-    /// Like [`Attributes::with_files`], but shortens the longest names as far as necessary. Each keeps its beginning, and its end
+    /// Like [`Attributes::with_files`], but shortens the longest names until the files fit. Each keeps its beginning, and its end
     /// with the extension and any number.
     ///
     /// # Errors
