@@ -84,8 +84,9 @@ fn an_export_has_what_a_person_has_sent_and_an_admin_gets_none_of_it() {
         bob.set_membership("DELETE", &left);
         alice.write(&direct, "foreign");
         bob.send_file(node, &direct, "holiday");
-        wait("the inbox has the chat", || {
-            bob.get("/v1/channels").to_string().contains(id_of(&direct)).then_some(())
+        wait("the inbox has both chats", || {
+            let inbox = bob.get("/v1/inbox").to_string();
+            [&left, &direct].iter().all(|chat| inbox.contains(id_of(chat))).then_some(())
         });
 
         let link = bob.must("POST", "/v1/me/export", proof());
