@@ -54,10 +54,18 @@ pub fn file_name(given: &str) -> Option<String> {
 pub(crate) fn sniff(first: &[u8]) -> &'static str {
     // `infer` knows the general brands of HEIF only together with `heic` or `avif`.
     let is_heif = matches!(first.get(4..12), Some(b"ftypmif1" | b"ftypmsf1" | b"ftypheix" | b"ftyphevc"));
-    // These two bytes begin a JPEG XL without metadata, and one in 65,536 other files.
-    infer::get(first)
-        .filter(|_| !first.starts_with(&[0xff, 0x0a]))
-        .map_or(if is_heif { "image/heif" } else { UNKNOWN_TYPE }, |kind| kind.mime_type())
+    let found = infer::get(first).map(|kind| kind.mime_type()).filter(|found| is_certain(found, first));
+    found.unwrap_or(if is_heif { "image/heif" } else { UNKNOWN_TYPE })
+}
+
+/// `infer` looks at only two to four bytes of some pictures. Other files may begin so too, and must not be converted.
+fn is_certain(media_type: &str, first: &[u8]) -> bool {
+    match media_type {
+        "image/gif" => first.starts_with(b"GIF87a") || first.starts_with(b"GIF89a"),
+        "image/webp" => first.starts_with(b"RIFF"),
+        "image/jxl" => !first.starts_with(&[0xff, 0x0a]), // this form has no metadata
+        _ => true,
+    }
 }
 
 /// Returns the type under which a file is served. It is the stated one only if that is harmless for any bytes.
@@ -97,6 +105,13 @@ mod tests {
         }
         assert_eq!(["", "..", "a/", " \0"].map(file_name), [const { None }; 4]);
         assert_eq!(file_name(&format!("{}.pdf", "写".repeat(99))), Some(format!("{}.pdf", "写".repeat(41))));
+    }
+
+    #[test]
+    fn a_text_is_not_taken_for_a_picture() {
+        for text in ["GIFT,PRICE\nsocks,3\n", "Format: WEBP or PNG\n"] {
+            assert_eq!(sniff(text.as_bytes()), UNKNOWN_TYPE, "{text}");
+        }
     }
 
     #[test]

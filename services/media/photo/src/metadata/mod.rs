@@ -117,16 +117,19 @@ fn is_needed(marker: u8, contents: &[u8]) -> bool {
     }
 }
 
-/// Copies the frames, their timing, the loop count and the colour profile (GIF89a §18 to §27). `None` if a block is cut off,
-/// or if decoders disagree about a frame: one that is larger than the picture, or begins with codes of more than 8 bits.
+/// Copies the frames, their timing, the loop count and the colour profile (GIF89a §18 to §27). `None` if a block is cut off
+/// or unknown, if there is no frame, or if decoders disagree about one: it is larger than the picture, or begins with codes of more
+/// than 8 bits.
 fn of_gif(photo: &[u8]) -> Option<Vec<u8>> {
     let colours = |flags: u8| if flags & 0x80 == 0 { 0 } else { 6 << (flags & 7) };
     let number = |bytes: &[u8], at: usize| u32::from(u16::from_le_bytes([bytes[at], bytes[at + 1]]));
     let (head, mut rest) = photo.split_at_checked(13 + colours(*photo.get(10)?))?;
     let mut out = head.to_vec();
+    let mut has_frame = false;
     loop {
         let (mut length, is_needed) = match rest {
             [0x2c, frame @ ..] => {
+                has_frame = true;
                 let table = colours(*frame.get(8)?);
                 let fits = |at| number(frame, at) + number(frame, at + 4) <= number(head, 6 + at);
                 (*frame.get(9 + table)? <= 8 && fits(0) && fits(2)).then_some((11 + table, true))?
@@ -135,7 +138,8 @@ fn of_gif(photo: &[u8]) -> Option<Vec<u8>> {
                 (2, name.starts_with(b"NETSCAPE2.0") || name.starts_with(b"ICCRGBG1"))
             }
             [0x21, label, ..] => (2, *label == 0xf9),
-            _ => return Some([&out[..], &[0x3b]].concat()),
+            [] | [0x3b, ..] if has_frame => return Some([&out[..], &[0x3b]].concat()),
+            _ => return None,
         };
         while let size @ 1.. = *rest.get(length)? {
             length += 1 + usize::from(size);
@@ -157,6 +161,17 @@ pub(crate) fn exif(orientation: Orientation) -> Bytes {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_file_that_only_begins_like_a_gif_keeps_every_byte() {
+        let frame = b",\0\0\0\0\x01\0\x01\0\0\x08\x01?\0";
+        let stray = [&b"GIF89a\x01\0\x01\0\0\0\0"[..], frame, b"\0", frame, b";"].concat();
+        for file in [&b"GIF89a is the name of a format"[..], b"GIF89a (1989); it has frames", &stray] {
+            let cleaned =
+                remove(&Bytes::copy_from_slice(file), Orientation::NoTransforms).expect("no metadata");
+            assert_eq!((&cleaned.bytes[..], cleaned.is_sound), (file, false));
+        }
+    }
 
     #[test]
     fn a_gif_about_which_decoders_disagree_is_not_sound() {
