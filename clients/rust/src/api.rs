@@ -57,7 +57,8 @@ impl Api {
         self.ask(Method::GET, path, None).await
     }
 
-    /// Sends JSON to a path, and returns the answer: `null` if it is empty. The request may arrive twice.
+    /// Sends JSON to a path, and returns the answer: `null` if it is empty. The request is sent only once, and may have
+    /// been carried out after [`ApiError::Network`].
     ///
     /// # Errors
     /// [`ApiError`].
@@ -65,7 +66,7 @@ impl Api {
         self.ask(Method::POST, path, Some(body)).await
     }
 
-    /// Like [`Api::post`], with the method PUT.
+    /// Like [`Api::post`], with the method PUT. The request may arrive twice.
     ///
     /// # Errors
     /// [`ApiError`].
@@ -81,7 +82,7 @@ impl Api {
         self.ask(Method::DELETE, path, None).await
     }
 
-    /// Like [`Api::post`], with any method.
+    /// Like [`Api::post`], with any method. GET, PUT and DELETE may arrive twice.
     ///
     /// # Errors
     /// [`ApiError`].
@@ -113,4 +114,34 @@ impl Api {
 /// The code of a refusal. Those of proxies have none.
 pub(crate) fn code_of(problem: &Value) -> Option<Code> {
     CODES.iter().find(|info| problem["code"] == info.label).map(|info| info.code)
+}
+
+#[cfg(test)]
+mod tests {
+    use tokio::io::{AsyncReadExt, AsyncWriteExt};
+    use tokio::net::TcpListener;
+
+    use super::*;
+
+    /// Returns whether a request succeeds after the server has read it on a kept connection, and has closed that without an answer.
+    async fn is_repeated(method: Method) -> bool {
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("bound");
+        let url = format!("http://{}", listener.local_addr().expect("bound"));
+        tokio::spawn(async move {
+            while let Ok((mut stream, _)) = listener.accept().await {
+                let _ = stream.read(&mut [0; 1_024]).await;
+                let _ = stream.write_all(b"HTTP/1.1 204 No Content\r\n\r\n").await;
+                let _ = stream.read(&mut [0; 1_024]).await;
+            }
+        });
+        let mut api = Api::new(&ClientOptions::new([url], "token")).expect("a valid URL");
+        api.get("/v1/me").await.expect("answered");
+        api.ask(method, "/v1/any", None).await.is_ok()
+    }
+
+    #[tokio::test]
+    async fn only_an_idempotent_request_is_repeated() {
+        assert!(is_repeated(Method::PUT).await);
+        assert!(!is_repeated(Method::POST).await);
+    }
 }

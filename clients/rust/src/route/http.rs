@@ -73,10 +73,11 @@ impl Http {
         body: Option<(&'static str, Bytes)>,
         max: usize,
     ) -> io::Result<Response> {
-        self.ask_with(if body.is_some() { Method::POST } else { Method::GET }, path, token, body, max).await
+        let method = if body.is_some() { Method::POST } else { Method::GET };
+        self.send(self.request(method, path, token, body)?, true, max).await
     }
 
-    /// Like [`Http::ask`], with any method.
+    /// Like [`Http::ask`], with any method. It repeats a request only if the method is idempotent (RFC 9110 §9.2.2).
     pub(crate) async fn ask_with(
         &mut self,
         method: Method,
@@ -85,12 +86,23 @@ impl Http {
         body: Option<(&'static str, Bytes)>,
         max: usize,
     ) -> io::Result<Response> {
-        let mut request = self.request(path, token, body)?;
-        *request.method_mut() = method;
-        if let Some(sender) = self.idle.take()
-            && let Ok(response) = self.exchange(sender, request.clone(), max).await
+        let may_repeat = method.is_idempotent();
+        self.send(self.request(method, path, token, body)?, may_repeat, max).await
+    }
+
+    async fn send(
+        &mut self,
+        request: Request<Full<Bytes>>,
+        may_repeat: bool,
+        max: usize,
+    ) -> io::Result<Response> {
+        if let Some(mut sender) = self.idle.take()
+            && sender.ready().await.is_ok()
         {
-            return Ok(response);
+            let response = self.exchange(sender, request.clone(), max).await;
+            if response.is_ok() || !may_repeat {
+                return response;
+            }
         }
         let transport = self.dialer.dial(&self.base).await?;
         let (sender, connection) =
@@ -101,13 +113,14 @@ impl Http {
 
     fn request(
         &self,
+        method: Method,
         path: &str,
         token: &[u8],
         body: Option<(&str, Bytes)>,
     ) -> io::Result<Request<Full<Bytes>>> {
         let mut bearer = HeaderValue::from_bytes(&[b"Bearer ", token].concat()).map_err(io::Error::other)?;
         bearer.set_sensitive(true);
-        let request = Request::builder().uri(format!("{}{path}", self.base.path));
+        let request = Request::builder().method(method).uri(format!("{}{path}", self.base.path));
         let mut request = request.header(HOST, self.base.authority()).header(AUTHORIZATION, bearer);
         if let Some((media_type, _)) = body {
             request = request.header(CONTENT_TYPE, media_type);
