@@ -69,3 +69,6 @@ pub(crate) const UPKEEP_EVERY: Duration = Duration::from_secs(300);
 /// How long after its first event the inbox is asked about an encrypted channel.
 #[cfg(feature = "encryption")]
 pub(crate) const INBOX_LAG: Duration = Duration::from_secs(1);
+
+/// How long the application's source of tokens may take. It is then asked again, because a request on a dead network may never end.
+pub(crate) const TOKEN_TIME_MAX: Duration = Duration::from_secs(30);

@@ -27,6 +27,7 @@ use tokio::task::JoinHandle;
 use crate::client::driver::{Command, Driver, Inputs, PublishCommand, Ready, now_since};
 use crate::client::subscription::{Notices, Subscription};
 use crate::error::{ConnectError, Error};
+use crate::limits::TOKEN_TIME_MAX;
 use crate::options::ClientOptions;
 use crate::route::Route;
 use crate::transport::Dialer;
@@ -545,12 +546,18 @@ impl Client {
     }
 
     /// Lets the client get its tokens from `source`: shortly before the present one expires, and after one was refused.
-    /// The session continues without reconnecting. If `source` returns `None`, it is asked again later. Call this once.
+    /// The session continues without reconnecting. If `source` returns `None` or takes more than 30 s, it is asked again
+    /// later. Call this once.
     pub fn renew_tokens_with<F>(&self, source: impl FnMut() -> F + Send + 'static)
     where
         F: Future<Output = Option<String>> + Send + 'static,
     {
-        tokio::spawn(tokens::supply(self.notices.subscribe(), self.commands.downgrade(), source));
+        tokio::spawn(tokens::supply(
+            self.notices.subscribe(),
+            self.commands.downgrade(),
+            TOKEN_TIME_MAX,
+            source,
+        ));
     }
 
     /// Sets the token for future connections, and for the session when its own is about to expire. See also
