@@ -3,6 +3,8 @@
 # Written by hand: the streams as Python expects them.
 
 import atexit
+import functools
+import threading
 
 atexit.register(prepare_exit)
 
@@ -21,7 +23,26 @@ Statuses.__aiter__ = ChatList.__aiter__ = Timeline.__aiter__ = _states
 _connect = connect
 
 
+class _SourceInLoop(TokenSource):
+    """Runs a token source in the event loop that has passed it."""
+
+    def __init__(self, source):
+        self._source = source
+        self._loop = asyncio.get_running_loop()
+
+    async def token(self, device):
+        return await asyncio.wrap_future(asyncio.run_coroutine_threadsafe(self._source.token(device), self._loop))
+
+
+@functools.cache
+def _start_default_loop():
+    """UniFFI starts the callbacks of all clients in one loop, which must outlast those of the program."""
+    loop = asyncio.new_event_loop()
+    threading.Thread(target=loop.run_forever, name="throng-callbacks", daemon=True).start()
+    uniffi_set_default_event_loop(loop)
+
+
 async def connect(options: Options, subject: str, tokens: TokenSource) -> Client:
     """Starts a client for a user of your own product. The token source runs in the caller's event loop."""
-    uniffi_set_default_event_loop(asyncio.get_running_loop())
-    return await _connect(options, subject, tokens)
+    _start_default_loop()
+    return await _connect(options, subject, _SourceInLoop(tokens))

@@ -14,7 +14,7 @@ use crate::chat::Chat;
 use crate::error::{Result, ThrongError, id};
 use crate::folder::Folder;
 use crate::handle::Handle;
-use crate::limits::{BACKGROUND_WAIT, SESSION_WAIT, TOKEN_WAIT};
+use crate::limits::{BACKGROUND_WAIT, TOKEN_TIME_MAX, TOKEN_WAIT};
 use crate::list::ChatList;
 use crate::options::Options;
 use crate::people::Person;
@@ -118,16 +118,14 @@ pub async fn connect(options: Options, subject: String, tokens: Arc<dyn TokenSou
         if stored.as_ref().is_some_and(|login| login.subject != subject) {
             return Err(ThrongError::of_another_user());
         }
-        let patience = if stored.is_some() { TOKEN_WAIT } else { SESSION_WAIT };
-        let token = tokio::time::timeout(patience, tokens.token()).await;
-        let login = match token
-            .map_err(|_| ThrongError::unavailable("The token source does not answer."))
-            .flatten()
-        {
-            Ok(access_token) => Login { access_token, subject, ..stored.unwrap_or_default() },
+        let has_token = stored.is_some();
+        let device = format!("{:016x}", u128::from_be_bytes(runtime::random()?) as u64);
+        let mut login = stored.unwrap_or(Login { subject, device, ..Login::default() });
+        match login.ask_source(&*tokens, if has_token { TOKEN_WAIT } else { TOKEN_TIME_MAX }).await {
             Err(ThrongError::LoggedOut) => return folder.erase().and(Err(ThrongError::LoggedOut)),
-            Err(error) => stored.ok_or(error)?,
-        };
+            Err(error) if !has_token || matches!(error, ThrongError::Invalid { .. }) => return Err(error),
+            Ok(()) | Err(_) => {}
+        }
         Ok(Arc::new(Client(Handle::open(options, folder, login, Some(tokens)).await?)))
     })
     .await
@@ -258,8 +256,14 @@ impl Client {
     }
 
     /// Makes any request of the HTTP interface as this user, such as `GET` of `/v1/search?q=lunch`. The body and the response are JSON.
+    /// A POST is sent only once, and may have been carried out after `Unavailable`.
     #[uniffi::method(default(body = None))]
     pub async fn request(&self, method: String, path: String, body: Option<String>) -> Result<String> {
+        if path == "/v1/me/password" && self.0.outbox.has_unsent() {
+            return Err(ThrongError::invalid(
+                "A new password ends this login, and its unsent messages would be lost. Wait for them, or discard them.",
+            ));
+        }
         self.0.run(|session| async move {
             let is_path = path.starts_with("/v1/") && path.bytes().all(|byte| byte.is_ascii_graphic());
             let method = method.to_ascii_uppercase().parse().ok().filter(|_| is_path);
@@ -287,6 +291,7 @@ impl Client {
 
     /// Ends the login and its notifications, and deletes its data on this device, including unsent messages. If the server
     /// cannot be reached, this fails unless `force` is set. After a forced logout, the user must end the login from another device.
+    /// The last token of a backend's user stays valid until it expires.
     #[uniffi::method(default(force = false))]
     pub async fn log_out(&self, force: bool) -> Result<()> {
         let handle = Arc::clone(&self.0);
@@ -298,10 +303,13 @@ impl Client {
             } else {
                 (Method::DELETE, PUSH)
             };
-            match session.ask(method, path, None).await {
-                Err(error) if error.is_temporary() && !force => return Err(error),
-                _ => session.end(ThrongError::LoggedOut),
+            let asked = session.ask(method, path, None);
+            if force {
+                let _ = tokio::time::timeout(BACKGROUND_WAIT, asked).await;
+            } else if let Some(error) = asked.await.err().filter(ThrongError::is_temporary) {
+                return Err(error);
             }
+            session.end(ThrongError::LoggedOut);
             session.closed().await?;
             // The client may have ended earlier for another reason, and kept its data.
             Folder::open(&session.options.folder)?.erase()

@@ -61,5 +61,8 @@ pub(crate) const NAMES_LIFE: Duration = Duration::from_secs(300);
 /// How long a start waits for the app's token source, if it has the token of the last run.
 pub(crate) const TOKEN_WAIT: Duration = Duration::from_secs(1);
 
+/// How long the app's token source may take otherwise. A request on a dead network may never end.
+pub(crate) const TOKEN_TIME_MAX: Duration = Duration::from_secs(15);
+
 /// How long a process that exits waits for the SDK's thread.
 pub(crate) const EXIT_WAIT: Duration = Duration::from_secs(5);

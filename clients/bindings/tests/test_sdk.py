@@ -5,6 +5,7 @@ import asyncio
 import json
 import os
 import secrets
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -51,18 +52,22 @@ async def failure(chat, sending):
 
 
 class Tokens(throng.TokenSource):
-    def __init__(self, user, seconds=600):
-        self.words = [*json.loads(os.environ["THRONG_TOKEN"]), user, "--device", "00000000000000aa", "--ttl", str(seconds)]
+    def __init__(self, user, seconds=600, device=None):
+        self.user, self.seconds, self.device = user, seconds, device
         self.calls = 0
+        self.silent_calls = set()
 
-    async def token(self):
+    async def token(self, device):
         self.calls += 1
-        return subprocess.check_output(self.words, text=True).strip()
+        if self.calls in self.silent_calls:
+            await asyncio.Event().wait()
+        words = [*json.loads(os.environ["THRONG_TOKEN"]), self.user, "--device", self.device or device, "--ttl", str(self.seconds)]
+        return subprocess.check_output(words, text=True).strip()
 
-
-class SilentTokens(throng.TokenSource):
-    async def token(self):
-        await asyncio.Event().wait()
+    async def asked(self, times):
+        async with asyncio.timeout(60):
+            while self.calls < times:
+                await asyncio.sleep(0.1)
 
 
 class Node:
@@ -277,22 +282,75 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
         options, tokens = self.options(), Tokens("customer", seconds=4)
         client = await throng.connect(options, "customer", tokens)
         chat = await client.open_direct(client.user())
-        async with asyncio.timeout(60):
-            while tokens.calls < 3:
-                await asyncio.sleep(0.1)
+        await tokens.asked(3)
         await chat.send("mine")
         await shown(chat, "mine")
         await client.go_to_background()
         await chat.send("unsent")
         await client.shut_down()
-        with self.assertRaisesRegex(ThrongError.Invalid, "another user"):
-            await throng.connect(options, "another", SilentTokens())
-        other = await throng.connect(options, "customer", Tokens("another"))
-        self.assertIn("another user", (await until(other.statuses(), lambda status: status.is_ended())).error.detail)
-        await other.shut_down()
+        for subject, source in [("another", Tokens("customer")), ("customer", Tokens("another"))]:
+            with self.assertRaisesRegex(ThrongError.Invalid, "another user"):
+                await throng.connect(options, subject, source)
         client = await throng.connect(options, "customer", Tokens("customer"))
         await shown(client.chat(chat.id()), "unsent")
         await client.shut_down()
+
+    async def test_a_token_of_another_user_or_device_ends_a_running_client(self):
+        for change, words in [({"user": "second"}, "another user"), ({"device": "00000000000000aa"}, "another device")]:
+            options, tokens = self.options(), Tokens("first", seconds=4)
+            client = await throng.connect(options, "first", tokens)
+            vars(tokens).update(change)
+            self.assertIn(words, (await until(client.statuses(), lambda status: status.is_ended())).error.detail)
+            await client.shut_down()
+            self.assertTrue(Path(options.folder, "throng/app.db").exists())
+
+    async def test_a_token_source_is_asked_again_after_a_hang_and_after_a_client_in_another_loop(self):
+        tokens = Tokens("patient", seconds=4)
+        tokens.silent_calls = {2}
+        client = await throng.connect(self.options(), "patient", tokens)
+
+        async def other(options):
+            await (await throng.connect(options, "other", Tokens("other"))).shut_down()
+
+        await asyncio.to_thread(asyncio.run, other(self.options()))
+        await tokens.asked(3)
+        chat = await client.open_direct(client.user())
+        await chat.send("still here")
+        await shown(chat, "still here")
+        tokens.silent_calls = range(1_000)
+        await tokens.asked(tokens.calls + 1)
+        await client.log_out(force=True)
+
+    async def test_two_copies_of_a_folder_lose_no_message(self):
+        options, copy = self.options(), self.options()
+        first = await throng.connect(options, "twin", Tokens("twin"))
+        id = (await first.open_direct(first.user())).id()
+        await first.shut_down()
+        shutil.copytree(options.folder, copy.folder, dirs_exist_ok=True)
+        clients = [await throng.connect(it, "twin", Tokens("twin")) for it in (options, copy)]
+        sent = [str(number) for number in range(6)]
+        for text, client in zip(sent, clients * 3):
+            await client.chat(id).send(text)
+            await asyncio.sleep(0.5)  # a refused message is still waiting when the next one is stored
+        await until(await clients[0].chat(id).timeline(), lambda state: sorted(texts(state)) == sent)
+        for client in clients:
+            await client.shut_down()
+
+    async def test_neither_another_server_nor_a_new_password_deletes_unsent_messages(self):
+        options = self.options()
+        ada = await self.person(options)
+        chat = await ada.open_direct(ada.user())
+        await ada.go_to_background()
+        await chat.send("unsent")
+        with self.assertRaisesRegex(ThrongError.Invalid, "would be lost"):
+            await ada.request("POST", "/v1/me/password", json.dumps({"password": PASSWORD, "new_password": PASSWORD + "!"}))
+        await ada.shut_down()
+        lost = await throng.resume(Options(url=Node(self).url, folder=options.folder))
+        self.assertIn("one folder for each server", (await until(lost.statuses(), lambda status: status.is_ended())).error.detail)
+        await lost.shut_down()
+        ada = await throng.resume(options)
+        await shown(ada.chat(chat.id()), "unsent")
+        await ada.shut_down()
 
     async def test_a_message_in_flight_during_a_restore_is_stored_once_and_lost_ones_do_not_look_unsent(self):
         for restarts in (False, True):

@@ -14,7 +14,8 @@ use serde::{Deserialize, Serialize};
 use throng_wire::attributes::File;
 use throng_wire::limits::FILES_MAX;
 use throng_wire::{
-    Action, Attributes, Cause, ChannelId, Content, EventKind, MemberNo, Reaction, Seq, ServerTs, varint,
+    Action, Attributes, Cause, ChannelId, Content, Event, EventKind, MemberNo, Reaction, Seq, ServerTs,
+    varint,
 };
 use tokio::sync::watch;
 
@@ -158,6 +159,13 @@ impl Entry {
         self.failure.is_none() && self.seq.is_none()
     }
 
+    /// Whether an event of this device can be this entry. A copy of the folder may be in use elsewhere. Erased and encrypted
+    /// texts cannot be compared.
+    fn may_be(&self, event: &Event, channel: ChannelId) -> bool {
+        let is_hidden = event.body.is_empty() || channel.is_encrypted();
+        self.content(&[]).is_ok_and(|own| own.kind == event.kind && (is_hidden || own.body == event.body))
+    }
+
     /// Refuses what the server would refuse in any chat.
     fn content(&self, files: &[File]) -> Result<Content> {
         if [self.target, self.reply_to, self.thread]
@@ -246,6 +254,10 @@ impl Outbox {
     /// Waits until every message is stored or has failed.
     pub(crate) async fn idle(&self) {
         let _ = self.entries.subscribe().wait_for(|entries| !entries.iter().any(Entry::is_waiting)).await;
+    }
+
+    pub(crate) fn has_unsent(&self) -> bool {
+        self.entries.borrow().iter().any(|entry| entry.seq.is_none())
     }
 
     fn get(&self, id: u64) -> Result<Entry> {

@@ -83,7 +83,7 @@ impl Sender {
     async fn send(&self, entry: &Entry) -> Result<Head> {
         let Self { session, channel, .. } = self;
         if let Some(after) = entry.after {
-            if let Some(event) = self.find(after).await? {
+            if let Some(event) = self.find(entry, after).await? {
                 return Ok(Head::at(event.seq, event.ts));
             }
             self.outbox.update(entry.id, |entry| entry.after = None)?;
@@ -145,7 +145,7 @@ impl Sender {
     }
 
     /// Finds the event of a send whose outcome is unknown.
-    async fn find(&self, noted: Head) -> Result<Option<Event>> {
+    async fn find(&self, entry: &Entry, noted: Head) -> Result<Option<Event>> {
         let Self { session, channel, .. } = self;
         while self.is_in_client().await? {
             tokio::time::sleep(ANSWER_POLL).await;
@@ -158,7 +158,9 @@ impl Sender {
             after = Seq(after.0.saturating_sub(PAGE_EVENTS.into()));
         }
         let is_entry = |event: &&Event| {
-            session.has_sent(event) && (event.seq.0 > noted.seq || noted.is_older_than(event.ts.0))
+            session.has_sent(event)
+                && entry.may_be(event, *channel)
+                && (event.seq.0 > noted.seq || noted.is_older_than(event.ts.0))
         };
         while after < head {
             let page = session

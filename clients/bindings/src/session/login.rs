@@ -1,7 +1,10 @@
 //! Tokens, and the HTTP requests that carry them.
 
 use std::sync::{Arc, Mutex};
+use std::time::Duration;
 
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -10,6 +13,7 @@ use throng_client::api::{Api, ApiError, Method};
 
 use super::Session;
 use crate::error::{Result, ThrongError};
+use crate::limits::TOKEN_TIME_MAX;
 use crate::runtime::{lock, random};
 
 /// The key of the [`Login`] in the folder.
@@ -19,9 +23,9 @@ pub(crate) const LOGIN: &str = "login";
 #[uniffi::export(with_foreign)]
 #[async_trait::async_trait]
 pub trait TokenSource: Send + Sync {
-    /// Returns a new token for the same user and device. Throw `LoggedOut` to end the client and delete its data. After any other
-    /// error, the client asks again.
-    async fn token(&self) -> std::result::Result<String, ThrongError>;
+    /// Returns a new token for the user and for `device`, the id that the SDK has drawn for its folder. Throw `LoggedOut` to end the
+    /// client and delete its data. After any other error, or after 15 seconds without an answer, the client asks again.
+    async fn token(&self, device: String) -> std::result::Result<String, ThrongError>;
 }
 
 #[derive(Clone, Default, Serialize, Deserialize)]
@@ -30,6 +34,10 @@ pub(crate) struct Login {
     pub(crate) user: String,
     /// The app's own id of a backend's user. It is empty for an account.
     pub(crate) subject: String,
+    /// The id of the device of a backend's user.
+    pub(crate) device: String,
+    /// The address at which the login has last had a session.
+    pub(crate) url: String,
     pub(crate) access_token: String,
     /// Only accounts have one.
     pub(crate) refresh_token: Option<String>,
@@ -43,31 +51,63 @@ impl Login {
         let text = |value: &Value| value.as_str().map(String::from);
         Some(Self {
             user: text(&answer["profile"]["id"])?,
-            subject: String::new(),
             access_token: text(&answer["access_token"])?,
             refresh_token: Some(text(&answer["refresh_token"])?),
-            request_id: None,
+            ..Self::default()
         })
     }
+
+    /// Takes a new token from the app. Someone else may have logged in to the app meanwhile, so the token is checked.
+    /// Only that check fails with `Invalid`.
+    pub(crate) async fn ask_source(&mut self, source: &dyn TokenSource, patience: Duration) -> Result<()> {
+        let token = tokio::time::timeout(patience, source.token(self.device.clone())).await;
+        let token = match token.map_err(|_| ThrongError::unavailable("The token source does not answer."))? {
+            Err(ThrongError::Invalid { detail }) => return Err(ThrongError::Unavailable { detail }),
+            token => token?,
+        };
+        let [old, new] = [&self.access_token, &token].map(|token| claims_of(token));
+        if !old.is_null() && new.is_null() {
+            return Err(ThrongError::unavailable("The token source has returned a text that is no token."));
+        }
+        if !old.is_null() && ["iss", "sub", "tenant"].iter().any(|name| old[name] != new[name]) {
+            return Err(ThrongError::of_another_user());
+        }
+        // Two installations with one device would take each other's messages for their own.
+        if new["iss"] == "throng" && new["dev"] != self.device {
+            return Err(ThrongError::invalid(
+                "The token is for another device. Have your backend issue it for the `device` that the token source gets.",
+            ));
+        }
+        self.access_token = token;
+        Ok(())
+    }
+}
+
+/// Returns the claims of a JSON Web Token (RFC 7519 §7.2) without verifying them, or null.
+fn claims_of(token: &str) -> Value {
+    let claims = token.split('.').nth(1).and_then(|part| URL_SAFE_NO_PAD.decode(part).ok());
+    claims.and_then(|claims| serde_json::from_slice(&claims).ok()).unwrap_or_default()
 }
 
 pub(crate) struct Tokens {
     /// Locked during a refresh.
     login: tokio::sync::Mutex<Login>,
+    /// Its access token, which requests can use during a refresh.
+    current: Mutex<String>,
     source: Option<Arc<dyn TokenSource>>,
 }
 
 impl Tokens {
     pub(crate) fn new(login: Login, source: Option<Arc<dyn TokenSource>>) -> Self {
-        Self { login: login.into(), source }
+        Self { current: login.access_token.clone().into(), login: login.into(), source }
     }
 
     pub(crate) fn are_of_account(&self) -> bool {
         self.source.is_none()
     }
 
-    pub(crate) async fn current(&self) -> String {
-        self.login.lock().await.access_token.clone()
+    pub(crate) fn current(&self) -> String {
+        lock(&self.current).clone()
     }
 }
 
@@ -109,17 +149,26 @@ impl Session {
         let mut login = self.tokens.login.lock().await;
         if login.access_token == old {
             let renewed = match &self.tokens.source {
-                Some(source) => source.token().await.map(|token| login.access_token = token),
+                Some(source) => login.ask_source(&**source, TOKEN_TIME_MAX).await,
                 None => self.refresh(&mut login).await,
             };
-            if renewed == Err(ThrongError::LoggedOut) {
-                self.end(ThrongError::LoggedOut);
+            if let Err(error @ (ThrongError::LoggedOut | ThrongError::Invalid { .. })) = &renewed {
+                self.end(error.clone());
             }
             renewed?;
+            lock(&self.tokens.current).clone_from(&login.access_token);
             self.files.set_token(&login.access_token);
             self.folder.put(LOGIN, &*login)?;
         }
         Ok(login.access_token.clone())
+    }
+
+    /// Notes that the login works at the present address, which may be a new one of its server.
+    pub(super) async fn confirm_url(&self) -> Result<()> {
+        self.online().await;
+        let mut login = self.tokens.login.lock().await;
+        login.url.clone_from(&self.options.url);
+        self.folder.put(LOGIN, &*login)
     }
 
     async fn refresh(&self, login: &mut Login) -> Result<()> {
@@ -129,6 +178,12 @@ impl Session {
         self.folder.put(LOGIN, login)?;
         let body = json!({"refresh_token": login.refresh_token, "request_id": login.request_id});
         let answer = match self.http.ask("", Method::POST, "/v1/token", Some(&body)).await? {
+            Err(ApiError::Refused { status: 401, code: Some(_), .. }) if login.url != self.options.url => {
+                return Err(ThrongError::invalid(format!(
+                    "This server does not know the login, which was made at {}. Use one folder for each server, or log out.",
+                    login.url
+                )));
+            }
             // Only Throng's own refusal counts. The login page of a hotel's network must not delete anything.
             Err(ApiError::Refused { status: 401, code: Some(_), .. }) => return Err(ThrongError::LoggedOut),
             answer => answer.map_err(ThrongError::unavailable)?,
@@ -141,7 +196,7 @@ impl Session {
 
     /// Makes a request as the user, with a new token if the server refuses the present one.
     pub(crate) async fn ask(&self, method: Method, path: &str, body: Option<&Value>) -> Result<Value> {
-        let token = self.tokens.current().await;
+        let token = self.tokens.current();
         match self.http.ask(&token, method.clone(), path, body).await? {
             Err(ApiError::Refused { status: 401, .. }) => {
                 Ok(self.http.ask(&self.token_after(&token).await?, method, path, body).await??)
@@ -159,7 +214,7 @@ impl Session {
     where
         F: Future<Output = std::result::Result<T, throng_client::files::FileError>>,
     {
-        let token = self.tokens.current().await;
+        let token = self.tokens.current();
         match transfer().await {
             Err(throng_client::files::FileError::Refused { status: 401, .. }) => {
                 self.token_after(&token).await?;

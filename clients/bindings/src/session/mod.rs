@@ -87,6 +87,10 @@ impl Session {
         if let Some(session) = client.session().filter(|_| login.user.is_empty()) {
             login.user = session.user.to_string();
         }
+        if login.url.is_empty() {
+            login.url.clone_from(&options.url);
+        }
+        let has_moved = login.url != options.url;
         folder.put(LOGIN, &login)?;
         let token = login.access_token.clone();
         let session = Arc::new(Self {
@@ -109,6 +113,10 @@ impl Session {
         session.supply_tokens(token);
         tokio::spawn(Arc::clone(&session).close_at_end());
         session.spawn(Arc::clone(&session).follow(notices))?;
+        if has_moved {
+            let moved = Arc::clone(&session);
+            session.spawn(async move { moved.confirm_url().await })?;
+        }
         Ok(session)
     }
 
@@ -186,10 +194,7 @@ impl Session {
 
     fn connected(&self) -> Result<()> {
         let endpoint = self.client.route().borrow().endpoint.clone();
-        let Some((endpoint, first)) = endpoint.zip(self.client.session()) else { return Ok(()) };
-        if first.user != self.user {
-            return Err(ThrongError::of_another_user());
-        }
+        let Some(endpoint) = endpoint.filter(|_| self.client.session().is_some()) else { return Ok(()) };
         let mut encryption = lock(&self.encryption);
         if encryption.is_none() {
             let vault = FileVault::open(self.folder.file("keys.db"))?;
