@@ -181,6 +181,12 @@ fn a_customer_does_not_inherit_a_chat_and_the_backend_appoints_its_owner() {
     }
     assert_eq!(shop.rival.status("DELETE", &order, Value::Null), 404);
     assert_eq!([(); 2].map(|()| shop.backend.status("DELETE", &order, Value::Null)), [204, 404]);
+
+    let headers = [("Throng-User", "sub:seller"), ("Idempotency-Key", "order 7")];
+    let new = json!({"class": "group", "members": []});
+    let (_, keyed) = shop.backend.ask_with("POST", "/v1/channels", &headers, Some(&new));
+    shop.backend.must("DELETE", &format!("/v1/channels/{}", text(&keyed["id"])), Value::Null);
+    assert_eq!(shop.backend.ask_with("POST", "/v1/channels", &headers, Some(&new)).0, 409);
 }
 
 /// SPEC W-ATT-7.
@@ -296,4 +302,5 @@ fn check_records(shop: &mut Shop, seller: &Person, customer: &Person) {
     assert_eq!(shop.backend.status("PUT", &first, json!({"data": {"": "order 3"}})), 422);
     assert_eq!(shop.backend.ask_with("DELETE", &orders[1], &[("Throng-User", &seller.id)], None).0, 204);
     assert_eq!(found(&mut shop.backend, "name=state&value=open"), json!([stored]));
+    assert_eq!(shop.backend.status("PUT", &second, record("order 2")), 404);
 }

@@ -116,7 +116,7 @@ impl Channel {
     (status = 200, description = "The channel exists, and you are a member.", body = Channel),
     (status = 400, description = "An id is malformed, or a field is unknown.", body = Problem),
     (status = 403, description = "The other person has blocked you.", body = Problem),
-    (status = 409, description = "The key was used for a channel with other members.", body = Problem),
+    (status = 409, description = "The key was used for a channel with other members, or for one that was deleted.", body = Problem),
     (status = 422, description = "There are too many members.", body = Problem),
 ), params(Key), request_body = NewChannel)]
 pub(crate) async fn create_channel(
@@ -138,7 +138,14 @@ pub(crate) async fn create_channel(
             (ChannelClass::Open, new_id(&caller, key.as_deref())?, ids(&caller, &members)?)
         }
     };
-    caller.ask(frame::Create { channel, class, members }).await.map(Channel::json)
+    let names_nil = members.contains(&UserId::NIL);
+    match caller.ask(frame::Create { channel, class, members }).await {
+        Err(problem) if problem.is(Code::NOT_FOUND) && key.is_some() && !names_nil => Err(Problem::new(
+            Code::CONFLICT,
+            "This Idempotency-Key has created a group that was deleted since. Use a new one.",
+        )),
+        created => created.map(Channel::json),
+    }
 }
 
 fn ids(caller: &Caller, texts: &[String]) -> Result<Vec<UserId>, Problem> {

@@ -7,7 +7,7 @@ use axum::extract::State;
 use serde::{Deserialize, Serialize};
 use throng_api_core::Bearer;
 use throng_database::ChannelData;
-use throng_wire::frame::Describe;
+use throng_wire::frame::Summarize;
 use throng_wire::{ChannelId, Code};
 use utoipa::ToSchema;
 
@@ -96,7 +96,7 @@ pub(crate) async fn set_channel_record(
     data.values().try_for_each(|value| check_value(value))?;
     let channel = id(&channel)?;
     if !data.is_empty() {
-        app.ask(Bearer::service(tenant), Describe { channel }).await?;
+        app.ask(Bearer::service(tenant), Summarize { channel, invitation: None }).await?;
     }
     if !app.store().await?.set_channel_data((tenant, channel), &data).await? {
         return Err(Problem::new(
