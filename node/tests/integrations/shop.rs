@@ -214,6 +214,33 @@ async fn only_the_backend_sends_a_system_message_and_its_user_cannot_change_it()
         Content { attributes: Attributes::NONE.with_system().expect("short"), ..Content::from("Paid.") };
     let sent = session.publish(id_of(&order).parse().expect("an id"), forged).await;
     assert_eq!(sent.err(), Some(throng_wire::Cause::System.into()));
+
+    let mut delete_as = |user| shop.backend.ask_with("DELETE", &message, &[("Throng-User", user)], None).0;
+    assert_eq!(["sub:ann", "sub:eve", "sub:eve"].map(&mut delete_as), [404, 200, 404]);
+}
+
+#[test]
+fn a_backend_deletes_no_message_of_others_for_a_member() {
+    let mut shop = Shop::start("");
+    let [mut seller, eve] = ["seller", "eve"].map(|subject| shop.user(subject));
+    let message = seller.write(&shop.order(&eve), "mine");
+    assert_eq!(shop.backend.ask_with("DELETE", &message, &[("Throng-User", "sub:eve")], None).0, 403);
+    seller.must("DELETE", &message, Value::Null);
+}
+
+#[test]
+fn a_backend_is_told_of_a_user_who_would_not_stay_in_a_chat() {
+    let mut shop = Shop::start("");
+    let [ann, mut eve] = ["ann", "eve"].map(|subject| shop.user(subject));
+    let order = shop.order(&ann);
+    eve.must("PUT", "/v1/me/blocks/sub:seller", Value::Null);
+    let new = json!({"class": "group", "members": ["sub:ann", "sub:eve"]});
+    let (status, problem) =
+        shop.backend.ask_with("POST", "/v1/channels", &[("Throng-User", "sub:seller")], Some(&new));
+    assert!(status == 403 && text(&problem["detail"]).contains(&eve.id), "{problem}");
+    let member = format!("{order}/members/sub:eve");
+    let add_as = |user| shop.backend.ask_with("PUT", &member, &[("Throng-User", user)], None).0;
+    assert_eq!(["sub:seller", "sub:ann"].map(add_as), [403, 200]);
 }
 
 #[test]
@@ -279,6 +306,8 @@ fn check_customers(settings: &str) {
         ["SELLER"]
     );
     assert_eq!(shop.backend.get("/v1/service/reports")["reports"], json!([]));
+    let again = format!("{order}/members/sub:eve");
+    assert_eq!(shop.backend.ask_with("PUT", &again, &[("Throng-User", "sub:seller")], None).0, 403);
     assert_eq!(shop.backend.status("PUT", "/v1/service/users/sub:eve", json!({"display_name": "Eve"})), 403);
 }
 

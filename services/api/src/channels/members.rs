@@ -1,9 +1,12 @@
 //! The members of a channel.
 
+use futures_util::future::try_join_all;
 use serde::{Deserialize, Serialize};
+use throng_api_core::Bearer;
 use throng_wire::frame::{self, MemberList};
-use throng_wire::limits::MEMBERS_PAGE_MAX;
-use throng_wire::{ChannelId, MemberNo, UserId};
+use throng_wire::limits::{CREATE_MEMBERS_MAX, MEMBERS_PAGE_MAX};
+use throng_wire::link::PeopleList;
+use throng_wire::{ChannelId, Code, MemberNo, UserId};
 use utoipa::ToSchema;
 
 use super::{Channel, RoleName, limit};
@@ -100,7 +103,7 @@ pub(super) async fn listed(
 /// Join an open channel, or add someone to a channel
 #[utoipa::path(put, path = "/v1/channels/{channel}/members/{user}", tag = "channels", responses(
     (status = 200, description = "The user is a member.", body = Channel),
-    (status = 403, description = "You may not add people, or the user is banned.", body = Problem),
+    (status = 403, description = "You may not add people, or the user is banned. A backend also gets it for an erased user, or a block.", body = Problem),
     (status = 404, description = "There is no such channel, or you may not know of it.", body = Problem),
     (status = 422, description = "The channel is full, or you have 200 open invitations in it.", body = Problem),
 ))]
@@ -109,7 +112,33 @@ pub(crate) async fn add_member(
     Path(ids): Path<(String, String)>,
 ) -> Result<Json<Channel>, Problem> {
     let (channel, user) = named(&caller, &ids)?;
+    check_addable(&caller, &[user]).await?;
     caller.ask(frame::Join { channel, user }).await.map(Channel::json)
+}
+
+/// Tells a backend of users who would not stay in a group. A person must not learn of a block, so for them the addition succeeds,
+/// and the other one's shard undoes it.
+pub(super) async fn check_addable(caller: &Caller, users: &[UserId]) -> Result<(), Problem> {
+    let check = async |&user: &UserId| {
+        let added = Bearer { user, ..caller.bearer };
+        let refuse = |why| Problem::new(Code::FORBIDDEN, format!("User {user} {why}"));
+        let is_erased = |problem: &Problem| problem.is(Code::FORBIDDEN);
+        let erased =
+            |problem| if is_erased(&problem) { refuse("was erased. Use a new subject.") } else { problem };
+        caller.app.check_not_erased(added).await.map_err(erased)?;
+        let blocked = caller.app.ask(added, frame::People { list: PeopleList::Blocked }).await?.users;
+        match blocked.contains(&caller.bearer.user) {
+            true => {
+                Err(refuse("has blocked the user for whom you act. Leave them out, or act for someone else."))
+            }
+            false => Ok(()),
+        }
+    };
+    if caller.bearer.is_service && users.len() <= CREATE_MEMBERS_MAX {
+        caller.charge(2 * users.len());
+        try_join_all(users.iter().filter(|user| **user != caller.bearer.user).map(check)).await?;
+    }
+    Ok(())
 }
 
 /// Leave a channel, or remove a member

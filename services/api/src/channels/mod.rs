@@ -138,6 +138,7 @@ pub(crate) async fn create_channel(
             (ChannelClass::Open, new_id(&caller, key.as_deref())?, ids(&caller, &members)?)
         }
     };
+    members::check_addable(&caller, &members).await?;
     let names_nil = members.contains(&UserId::NIL);
     match caller.ask(frame::Create { channel, class, members }).await {
         Err(problem) if problem.is(Code::NOT_FOUND) && key.is_some() && !names_nil => Err(Problem::new(

@@ -5,8 +5,9 @@ use std::sync::PoisonError;
 use axum::http::StatusCode;
 use serde::Serialize;
 use throng_api_core::{Bearer, Sender};
-use throng_wire::frame::{Publish, Published};
-use throng_wire::{Attempt, Cause, ChannelId, Content, DeviceId, Reaction};
+use throng_wire::frame::{Describe, EraseMessages, Publish, Published};
+use throng_wire::limits::PAGE_EVENTS_MAX;
+use throng_wire::{Attempt, Cause, ChannelId, Code, Content, DeviceId, EventKind, Reaction, Seq};
 use utoipa::ToSchema;
 
 use super::new_message::{NewBody, NewMessage, event};
@@ -123,7 +124,8 @@ pub(crate) async fn edit_message(
 
 /// Delete a message
 ///
-/// Its sender can do that, and in groups also admins and owners. The content is erased on all replicas.
+/// Its sender can do that, and in groups also admins and owners. A system message is deleted by a backend that acts for its
+/// sender, or by an admin. The content is erased on all replicas.
 #[utoipa::path(delete, path = "/v1/channels/{channel}/messages/{seq}", tag = "messages", responses(
     (status = 200, description = "The message is deleted.", body = Stored),
     (status = 403, description = "You may not delete this message.", body = Problem),
@@ -133,7 +135,31 @@ pub(crate) async fn delete_message(
     caller: Caller,
     Path((channel, seq)): Path<(String, u64)>,
 ) -> Result<Json<Stored>, Problem> {
-    change(&caller, &channel, None, Content::deletion(event(seq))).await
+    match change(&caller, &channel, None, Content::deletion(event(seq))).await {
+        Err(refusal) if refusal.is(Code::FORBIDDEN) && caller.bearer.is_service => {
+            delete_system_message(&caller, id(&channel)?, event(seq)).await?.map(Json).ok_or(refusal)
+        }
+        deleted => deleted,
+    }
+}
+
+/// Deletes a system message for the backend that has sent it in this user's name, which the user may not (SPEC W-ATT-7). Returns
+/// `None` if the message is of another member.
+async fn delete_system_message(
+    caller: &Caller,
+    channel: ChannelId,
+    seq: Seq,
+) -> Result<Option<Stored>, Problem> {
+    let head = caller.ask(Describe { channel }).await?.head;
+    caller.ask(EraseMessages { channel, messages: vec![seq] }).await?;
+    let events = caller
+        .fetch(channel, head, PAGE_EVENTS_MAX as u16)
+        .await?
+        .map(|page| page.events)
+        .unwrap_or_default();
+    let deletion =
+        events.iter().find(|it| it.kind == EventKind::DELETE && it.attributes.as_ref().target() == Some(seq));
+    Ok(deletion.map(|event| Stored { seq: event.seq.0, ts: event.ts.0 }))
 }
 
 /// React to a message
