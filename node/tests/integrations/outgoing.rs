@@ -69,6 +69,24 @@ fn every_event_arrives_in_order_while_requests_fail_and_a_leader_is_killed() {
 }
 
 #[test]
+fn the_last_message_of_a_group_arrives_before_the_group_is_deleted() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let receiver = Receiver::start(|_| false);
+    let (node, _) = start(dir.path(), &allowing(&[&receiver.url]));
+    let [mut shop, mut ann] = ["--service=shop", "--user=ann"]
+        .map(|flag| minted(&node.websocket(), &dir.path().join("data"), &[flag, "--tenant=7"]));
+    shop.must("PUT", "/v1/webhooks/all", webhook(&receiver.url, None));
+    // On a busy machine, the deletion may give up waiting. Without any wait, a message hardly ever arrives.
+    let arrived = (0..5).filter(|number| {
+        let group = ann.open_group();
+        ann.write(&group, &format!("goodbye {number}"));
+        shop.must("DELETE", &group, Value::Null);
+        receiver.events().iter().any(|event| event["text"] == format!("goodbye {number}"))
+    });
+    assert!(arrived.count() >= 3);
+}
+
+#[test]
 fn requests_have_the_headers_of_the_owner_but_none_that_are_reserved() {
     let dir = tempfile::tempdir().expect("a directory");
     let receiver = Receiver::start(|_| false);

@@ -124,6 +124,12 @@ pub const WEBHOOK_SECRET_BYTES: RangeInclusive<usize> = 24..=64;
 /// Mean time between two reads of a shard's feed in the cluster, if the shard has webhooks.
 pub const QUEUE_EVERY: Duration = Duration::from_secs(1);
 
+/// How long the deletion of a group waits for webhooks. It must give up, because a receiver may delete the group before it answers.
+pub const FLUSH_WAIT_MAX: Duration = Duration::from_secs(4);
+
+/// The pause between two checks whether they have all its events.
+pub const FLUSH_CHECK_EVERY: Duration = Duration::from_millis(100);
+
 /// Shards whose feeds are read at the same time. This leaves half of the connections to the database to others.
 pub const QUEUE_SHARDS_IN_FLIGHT: usize = DATABASE_CONNECTIONS / 2;
 

@@ -7,12 +7,15 @@ use std::time::Instant;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::digest::{SHA256, digest};
-use throng_wire::DeviceId;
+use throng_wire::{ChannelId, DeviceId, Seq, Tenant};
 use tokio::sync::Notify;
+use tokio::time::{sleep, timeout};
 
+use crate::app::App;
 use crate::app::options::IntegrationOptions;
 use crate::app::sealer::Sealer;
-use crate::limits::{KEY_TOKEN_REUSE, KEY_TOKENS_KEPT};
+use crate::limits::{FLUSH_CHECK_EVERY, FLUSH_WAIT_MAX, KEY_TOKEN_REUSE, KEY_TOKENS_KEPT};
+use crate::problem::Problem;
 
 pub(crate) struct Integrations {
     pub(crate) options: IntegrationOptions,
@@ -22,6 +25,23 @@ pub(crate) struct Integrations {
     tokens: Mutex<HashMap<DeviceId, (String, Instant)>>,
     /// Encrypts positions in shards, which may be the ids of other tenants' channels.
     pub(crate) cursors: Sealer,
+}
+
+impl App {
+    /// Gives the webhooks of backends a moment to deliver a channel's events up to `head`, before these are deleted.
+    pub(crate) async fn flush_webhooks(&self, tenant: Tenant, channel: ChannelId, head: Seq) {
+        let flush = async {
+            let store = self.store().await?;
+            if store.queue(self.host.epoch(), &[(tenant, channel, head)]).await? {
+                self.integrations.news.notify_one();
+            }
+            while store.is_delivering(tenant, channel).await? {
+                sleep(FLUSH_CHECK_EVERY).await;
+            }
+            Ok::<_, Problem>(())
+        };
+        let _ = timeout(FLUSH_WAIT_MAX, flush).await; // a deletion needs no database
+    }
 }
 
 impl Integrations {

@@ -219,6 +219,8 @@ pub(crate) async fn delete_channel(
     if caller.bearer.reach == Reach::Managed {
         return Err(Problem::new(Code::FORBIDDEN, "Only the backend deletes chats. Leave the chat instead."));
     }
+    let head = caller.ask(frame::Describe { channel }).await?.head;
+    caller.app.flush_webhooks(caller.bearer.tenant, channel, head).await;
     caller.ask(frame::CloseChannel { channel }).await?;
     if let Ok(store) = caller.app.store().await {
         // Deleting a group needs no database. A backend can still empty a record that stays.
