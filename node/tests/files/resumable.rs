@@ -173,4 +173,7 @@ fn a_piece_or_a_compressed_body_is_not_stored_as_the_file() {
         headers.map(|header| request(&chat.node, &chat.alice.token, &line, &[header], b"ab").status),
         [400, 400, 201]
     );
+    let piece = [TUS, BYTES, "Upload-Offset: 0", "Content-Encoding: gzip"];
+    let line = format!("PATCH {}", chat.location(2));
+    assert_eq!(request(&chat.node, &chat.alice.token, &line, &piece, b"ab").status, 400);
 }

@@ -2,6 +2,9 @@
 
 use std::borrow::Cow;
 
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+
 use crate::limits::FORM_FIELDS_MAX;
 
 /// A field of a form.
@@ -10,13 +13,13 @@ pub struct Field<'a> {
     pub name: String,
     /// Only files have one.
     pub file_name: Option<String>,
-    pub value: &'a [u8],
+    pub value: Cow<'a, [u8]>,
 }
 
-/// Returns the fields, or `None` if the body is not a whole form or has more than [`FORM_FIELDS_MAX`]. The boundary is taken from
-/// the first line, because programs often state a wrong content type.
+/// Returns the fields, or `None` if the body is not a whole form, has more than [`FORM_FIELDS_MAX`], or has one in an unknown
+/// encoding. The boundary is taken from the first line, because programs often state a wrong content type.
 pub fn fields(body: &[u8]) -> Option<Vec<Field<'_>>> {
-    let (first, mut rest) = split(body, b"\r\n")?;
+    let (first, mut rest) = split(body.trim_ascii_start(), b"\r\n")?;
     // RFC 2046 §5.1.1: a boundary has at most 70 characters.
     let boundary =
         [b"\r\n", Some(first).filter(|line| line.starts_with(b"--") && line.len() <= 72)?].concat();
@@ -25,13 +28,30 @@ pub fn fields(body: &[u8]) -> Option<Vec<Field<'_>>> {
         let (part, after) = split(rest, &boundary)?;
         let (head, value) = split(part, b"\r\n\r\n")?;
         let head = String::from_utf8_lossy(head);
-        fields.push(Field { name: parameter(&head, "name")?, file_name: file_name(&head), value });
+        fields.push(Field {
+            name: parameter(&head, "name")?,
+            file_name: file_name(&head),
+            value: decoded(&head, value)?,
+        });
         if after.starts_with(b"--") {
             return Some(fields);
         }
         rest = after.strip_prefix(b"\r\n")?;
     }
     None
+}
+
+/// RFC 7578 §4.7 deprecates transfer encodings, but Ansible sends files in base64.
+fn decoded<'a>(head: &str, value: &'a [u8]) -> Option<Cow<'a, [u8]>> {
+    let head = head.to_ascii_lowercase();
+    match head.lines().find_map(|line| line.strip_prefix("content-transfer-encoding:")).map(str::trim) {
+        None | Some("7bit" | "8bit" | "binary") => Some(value.into()),
+        Some("base64") => {
+            let digits = Vec::from_iter(value.iter().copied().filter(|byte| !byte.is_ascii_whitespace()));
+            STANDARD.decode(digits).ok().map(Cow::from)
+        }
+        Some(_) => None,
+    }
 }
 
 /// Reads UTF-8, or else Windows-1252, which older programs on Windows send. A text with some valid UTF-8 beyond ASCII is only damaged.
@@ -100,9 +120,26 @@ mod tests {
 
     #[test]
     fn values_keep_every_byte() {
-        let note = Field { name: "note".into(), file_name: None, value: b"hi" };
-        let file = Field { name: "file".into(), file_name: Some("a;\"b".into()), value: b"\r\n--\xff" };
+        let note = Field { name: "note".into(), file_name: None, value: b"hi".into() };
+        let file =
+            Field { name: "file".into(), file_name: Some("a;\"b".into()), value: b"\r\n--\xff".into() };
         assert_eq!(fields(FORM), Some(vec![note, file]));
+    }
+
+    #[test]
+    fn a_value_is_decoded_or_refused() {
+        let value = |encoding: &str| {
+            let head =
+                format!("Content-Transfer-Encoding: {encoding}\r\nContent-Disposition: form-data; name=a");
+            Some(
+                fields(format!("\r\n--X\r\n{head}\r\n\r\naG\r\nk=\r\n--X--").as_bytes())?
+                    .pop()?
+                    .value
+                    .into_owned(),
+            )
+        };
+        let expected = [Some(b"hi".to_vec()), Some(b"aG\r\nk=".to_vec()), None];
+        assert_eq!(["BASE64", "binary", "quoted-printable"].map(value), expected);
     }
 
     #[test]

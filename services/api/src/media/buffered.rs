@@ -1,5 +1,6 @@
 //! Uploads whose size no header tells: forms, and bodies in chunks. A blob needs its size first, so they are read into memory.
 
+use std::borrow::Cow;
 use std::future::ready;
 use std::pin::pin;
 
@@ -57,8 +58,14 @@ impl Caller {
 
 /// Returns the one field of a form. Others would be lost.
 fn file_in(body: &Bytes) -> Result<(Bytes, Option<String>), Problem> {
-    match form::fields(body).as_deref() {
-        Some([field]) => Ok((body.slice_ref(field.value), field.file_name.clone())),
-        _ => Err(Problem::new(Code::PROTOCOL, "A form must be whole, and have the file as its only field.")),
-    }
+    let Some(Ok([field])) = form::fields(body).map(<[_; 1]>::try_from) else {
+        let sentence =
+            "A form must be whole, and have the file as its only field, as plain bytes or in base64.";
+        return Err(Problem::new(Code::PROTOCOL, sentence));
+    };
+    let bytes = match field.value {
+        Cow::Borrowed(part) => body.slice_ref(part),
+        Cow::Owned(decoded) => decoded.into(),
+    };
+    Ok((bytes, field.file_name))
 }

@@ -141,6 +141,7 @@ async fn append_to_upload(
         let problem = Problem::new(Code::UNSUPPORTED, "Send Content-Type: application/offset+octet-stream.");
         return Err(problem.with_status(StatusCode::UNSUPPORTED_MEDIA_TYPE));
     }
+    super::uploads::check_plain(&headers)?;
     let offset = number(&headers, OFFSET)?;
     let upload = caller.find_upload(&upload).await?;
     let writing = Writing::begin(&caller).await?;

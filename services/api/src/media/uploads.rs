@@ -57,15 +57,8 @@ pub(crate) async fn upload_file(
 ) -> Result<(StatusCode, Json<File>), Problem> {
     let channel = id(&channel)?;
     let kind = headers.get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok()).unwrap_or_default();
-    let is_form = kind.to_ascii_lowercase().starts_with("multipart/form-data");
-    // The stored file would be a piece, or compressed.
-    if headers.contains_key(header::CONTENT_RANGE)
-        || headers.get(header::CONTENT_ENCODING).is_some_and(|it| it != "identity")
-    {
-        let sentence =
-            "Send the whole file, without Content-Range and Content-Encoding. For pieces, use tus.";
-        return Err(Problem::new(Code::PROTOCOL, sentence));
-    }
+    let is_form = kind.to_ascii_lowercase().starts_with("multipart/");
+    check_plain(&headers)?;
     if body.size_hint().lower() > SMALL_FILE_BYTES_MAX {
         return Err(too_large());
     }
@@ -88,6 +81,21 @@ pub(crate) async fn upload_file(
         Ok((StatusCode::CREATED, Json(stored?)))
     })
     .await
+}
+
+/// Refuses a body that would be stored as the file, although it is a piece of it, or compressed.
+pub(super) fn check_plain(headers: &HeaderMap) -> Result<(), Problem> {
+    let differs = |name, plain: &str| {
+        headers.get_all(name).iter().any(|value| !value.as_bytes().eq_ignore_ascii_case(plain.as_bytes()))
+    };
+    let is_encoded =
+        differs(header::CONTENT_ENCODING, "identity") || differs(header::TRANSFER_ENCODING, "chunked");
+    if is_encoded || headers.contains_key(header::CONTENT_RANGE) {
+        let sentence =
+            "Send the bytes uncompressed, and without Content-Range. For pieces, use Upload-Offset of tus.";
+        return Err(Problem::new(Code::PROTOCOL, sentence));
+    }
+    Ok(())
 }
 
 /// Give up an unsent file

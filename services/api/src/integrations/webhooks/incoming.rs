@@ -265,7 +265,7 @@ fn message_of(body: &[u8]) -> Result<Message, Problem> {
     let in_form = || {
         let field = form::fields(body).into_iter().flatten().find(|field| field.name == "payload");
         let encoded = || Some(form_urlencoded::parse(body).find(|(name, _)| name == "payload")?.1);
-        field.map(|field| form::text(field.value)).or_else(encoded)
+        field.map(|field| form::text(&field.value).into_owned().into()).or_else(encoded)
     };
     // `curl -d` does not encode the field, so an ampersand would end it.
     let unencoded = || throng_wire_json::parse(&form::text(body.strip_prefix(b"payload=")?)).ok();
