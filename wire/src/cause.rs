@@ -207,7 +207,7 @@ causes! {
     Unsigned FORBIDDEN
         "The segment is not signed by an enrolled device. Enroll this device first.";
     Managed FORBIDDEN
-        "Only the backend creates chats and adds people. Let it do that, or have it issue tokens with may_add: true.";
+        "Only the backend creates chats and adds people. Let it do that and name the chat, or have it issue tokens with may_add: true.";
     System UNSUPPORTED
         "Only a backend sends system messages. Send it over HTTP with a service token, or as an ordinary message.";
     Target UNSUPPORTED

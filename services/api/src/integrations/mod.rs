@@ -161,7 +161,9 @@ fn acting_as(app: &App, service: Bearer, parts: &Parts) -> Result<Bearer, Proble
         }
         (None, true, _) => refuse("Name the user for whom you act, in the header Throng-User: sub:SUBJECT."),
         (Some(_), _, true) => refuse("This request is not made for a user. Leave out Throng-User."),
-        _ => refuse("A service token cannot make this request."),
+        _ => refuse(
+            "A service token cannot make this request. Use a token of the user, from POST /v1/service/tokens.",
+        ),
     }
 }
 

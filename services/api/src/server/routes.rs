@@ -341,7 +341,10 @@ fn is_for_localhost(request: &Request) -> bool {
 }
 
 async fn no_method() -> Problem {
-    let problem = Problem::new(Code::UNSUPPORTED, "This path does not support this method.");
+    let problem = Problem::new(
+        Code::UNSUPPORTED,
+        "This path does not support this method. Use one that the header Allow lists.",
+    );
     problem.with_status(StatusCode::METHOD_NOT_ALLOWED)
 }
 
