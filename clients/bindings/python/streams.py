@@ -12,6 +12,11 @@ atexit.register(prepare_exit)
 for _error in (ThrongError.LoggedOut, ThrongError.Closed, ThrongError.Locked, ThrongError.WrongRecoveryKey):
     _error.__str__ = lambda error: type(error).__name__
 
+# UniFFI gives records a text only for `str`, so they would look empty in a list.
+for _record in list(globals().values()):
+    if isinstance(_record, type) and hasattr(_record, "__dataclass_fields__") and "__str__" in vars(_record):
+        _record.__repr__ = _record.__str__
+
 
 async def _states(stream):
     while (state := await stream.next()) is not None:

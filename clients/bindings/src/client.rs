@@ -320,16 +320,20 @@ impl Client {
 
 const PUSH: &str = "/v1/devices/self/push";
 
-/// Gives the outbox and the archive of encrypted chats some time, if there is a connection.
+/// Gives the outbox and the archive of encrypted chats some time, while there is a connection or an attempt at one.
 async fn finish_work(Handle { session, outbox, .. }: &Handle) {
     let work = async {
         outbox.idle().await;
-        if let Ok(encryption) = session.encryption().await {
+        if session.is_online()
+            && let Ok(encryption) = session.encryption().await
+        {
             let _ = encryption.device().await.archive().await; // the next run continues
         }
     };
-    if session.is_online() {
-        let _ = tokio::time::timeout(BACKGROUND_WAIT, work).await;
+    let mut statuses = session.status.subscribe();
+    tokio::select! {
+        _ = tokio::time::timeout(BACKGROUND_WAIT, work) => {}
+        _ = statuses.wait_for(|status| !matches!(status, Status::Online { .. } | Status::Connecting)) => {}
     }
 }
 

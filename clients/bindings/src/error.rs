@@ -150,6 +150,11 @@ impl From<ApiError> for ThrongError {
     fn from(error: ApiError) -> Self {
         match error {
             ApiError::Refused { status, code, detail, .. } => Self::of_http(status, code, detail),
+            ApiError::Network(error) if error.get_ref().is_some_and(|it| it.is::<serde_json::Error>()) => {
+                Self::unavailable(
+                    "The answer is not JSON. Check the path, and that the network needs no login.",
+                )
+            }
             ApiError::Network(error) => Self::unavailable(format!(
                 "The server cannot be reached: {error}. Check the URL and the network."
             )),

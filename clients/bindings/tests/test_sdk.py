@@ -2,6 +2,7 @@
 prints a token for the user whose name follows it."""
 
 import asyncio
+import contextlib
 import json
 import os
 import secrets
@@ -392,6 +393,35 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
         await chat.send("after")
         state = await until(await chat.timeline(), lambda state: "after" in texts(state))
         self.assertEqual([(it.id, it.failure.code) for it in state.unsent], [(sent, "limit")])
+
+    async def test_a_discarded_message_frees_the_quota_of_its_files(self):
+        ada = await self.person(self.options(Node(self, THRONG_MEDIA__USER_MB_MAX="1").url))
+        chat = await ada.create_group("Notes", [])
+        path = Path(self.enterContext(tempfile.TemporaryDirectory()), "most.bin")
+        path.write_bytes(bytes(700_000))
+        with self.assertRaises(ThrongError.Refused):
+            await failure(chat, chat.send_draft(Draft(files=[Attachment(path=str(path))] * 2)))
+        sent = await chat.send_draft(Draft(text="one", files=[Attachment(path=str(path))]))
+        async with asyncio.timeout(60):
+            # The upload is given up in the background.
+            while (await until(await chat.timeline(), lambda state: "one" in texts(state) or any(it.failure for it in state.unsent))).unsent:
+                await asyncio.sleep(0.5)
+                with contextlib.suppress(ThrongError.Invalid):
+                    await chat.retry(sent)
+
+    async def test_a_program_that_sends_and_ends_at_once_waits_for_its_connection(self):
+        options = self.options()
+        ada, ben = await self.person(options), await self.person()
+        theirs = await ben.open_direct(ada.user())
+        await ada.shut_down()
+        ada = await throng.resume(options)
+        await ada.chat(theirs.id()).send("at the start")
+        await ada.go_to_background()
+        await ada.return_to_foreground()
+        await ada.chat(theirs.id()).send("after a pause")
+        await ada.shut_down()
+        state = await until(await theirs.timeline(), lambda state: len(texts(state)) == 2)
+        self.assertIn("after a pause", repr(state.messages))
 
     async def test_chats_that_the_user_has_left_neither_stay_in_a_long_list_nor_hide_the_others(self):
         ada = await self.person(self.options(Node(self, THRONG_LIMITS__PER_PERSON="false").url))

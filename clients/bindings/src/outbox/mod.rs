@@ -11,6 +11,7 @@ use std::sync::{Arc, Mutex};
 use std::time::UNIX_EPOCH;
 
 use serde::{Deserialize, Serialize};
+use throng_client::files::Upload;
 use throng_wire::attributes::File;
 use throng_wire::limits::FILES_MAX;
 use throng_wire::{
@@ -127,6 +128,12 @@ struct Copy {
     as_file: bool,
     /// The upload that has begun, as JSON.
     upload: Option<String>,
+}
+
+impl Copy {
+    fn upload(&self) -> Option<Upload> {
+        Upload::from_json(self.upload.as_deref()?)
+    }
 }
 
 impl Entry {
@@ -313,7 +320,16 @@ impl Outbox {
                 "The message is on its way, or waits for slow mode or a limit. Delete it once it is sent.",
             ));
         }
-        self.remove(&entry, None)
+        self.remove(&entry, None)?;
+        let uploads = Vec::from_iter(entry.files.iter().filter_map(Copy::upload));
+        let session = Arc::clone(&self.session);
+        let cancel = async move {
+            for upload in uploads {
+                session.cancel(&upload).await;
+            }
+            Ok(())
+        };
+        self.session.spawn(cancel).map(drop)
     }
 
     /// Changes an entry, on disk first.

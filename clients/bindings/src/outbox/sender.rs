@@ -186,20 +186,21 @@ impl Sender {
         let mut files = Vec::new();
         for index in 0..entry.files.len() {
             let path = self.session.folder.file(&entry.files[index].path);
-            let begun = entry.files[index]
-                .upload
-                .as_deref()
-                .and_then(Upload::from_json)
-                .filter(|upload| upload.path() == path);
-            let resumed = match begun {
-                Some(upload) => self.upload(entry, index, &upload).await.map(Some),
+            let begun = entry.files[index].upload();
+            let resumed = match begun.as_ref().filter(|upload| upload.path() == path) {
+                Some(upload) => self.upload(entry, index, upload).await.map(Some),
                 None => Ok(None),
             };
             files.push(match resumed {
                 Ok(Some(file)) => file,
                 Err(error) if error.is_temporary() => return Err(error),
                 // An upload expires after 12 hours.
-                Ok(None) | Err(_) => self.upload(entry, index, &self.begin(entry, index).await?).await?,
+                Ok(None) | Err(_) => {
+                    if let Some(old) = &begun {
+                        self.session.cancel(old).await;
+                    }
+                    self.upload(entry, index, &self.begin(entry, index).await?).await?
+                }
             });
         }
         Ok(files)

@@ -209,6 +209,12 @@ impl Session {
         Ok(serde_json::from_value(self.ask(Method::GET, path, None).await?)?)
     }
 
+    /// Frees the quota that an upload takes, once there is a connection. If that fails, the server does it within a day.
+    pub(crate) async fn cancel(&self, upload: &throng_client::files::Upload) {
+        self.online().await;
+        let _ = self.transfer(|| self.files.cancel(upload)).await;
+    }
+
     /// Runs a transfer, and once more with a new token if the server refuses the present one.
     pub(crate) async fn transfer<T, F>(&self, transfer: impl Fn() -> F) -> Result<T>
     where
