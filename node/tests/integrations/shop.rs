@@ -220,6 +220,28 @@ async fn only_the_backend_sends_a_system_message_and_its_user_cannot_change_it()
 }
 
 #[test]
+fn a_backend_logs_out_one_device_or_all_and_brings_no_erased_user_back() {
+    let mut shop = Shop::start("");
+    let mut eve = shop.user("eve");
+    let logout = "/v1/service/users/sub:eve/logout";
+    shop.rival.must("POST", logout, Value::Null);
+    shop.backend.must("POST", &format!("{logout}?device=0000000000000002"), Value::Null);
+    eve.get("/v1/me");
+    for path in [&format!("{logout}?device=0000000000000001"), logout] {
+        shop.backend.must("POST", path, Value::Null);
+        assert_eq!(eve.status("GET", "/v1/me", Value::Null), 401, "{path}");
+        eve = shop.user("eve");
+        eve.get("/v1/me");
+    }
+
+    shop.backend.must("POST", "/v1/service/users/sub:eve/erasure", Value::Null);
+    wait("the job has begun", || (eve.status("GET", "/v1/me", Value::Null) == 401).then_some(()));
+    shop.backend.must("POST", logout, Value::Null);
+    let wishes = json!({"subject": "eve", "device": "00000000000000bb"});
+    assert_eq!(shop.backend.status("POST", "/v1/service/tokens", wishes), 403);
+}
+
+#[test]
 fn a_backend_deletes_no_message_of_others_for_a_member() {
     let mut shop = Shop::start("");
     let [mut seller, eve] = ["seller", "eve"].map(|subject| shop.user(subject));

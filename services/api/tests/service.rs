@@ -620,6 +620,7 @@ const ENDPOINTS: &[&str] = &[
     "post /v1/reports",
     "post /v1/service/tokens",
     "post /v1/service/users/{user}/erasure",
+    "post /v1/service/users/{user}/logout",
     "post /v1/token",
     "post /v1/uploads/{upload}/file",
     "put /v1/admin/default-groups/{channel}",

@@ -72,6 +72,7 @@ OWN = {
     "list_file_links": {"seq": lambda s: s.seq_with_file},
     "list_reported_files": {"seq": lambda s: s.seq_with_file},
     "log_in": {"name": lambda s: s.with_password.name, "otp_setup": NONE},
+    "log_out_user": {"user": lambda s: f"sub:{new_name()}"},
     "make_provider_link": {"person": lambda s: s.with_password.id},
     "make_reset_link": {"person": lambda s: s.with_password.id},
     "post_to_hook": {"key": lambda s: last_part(s.hook["path"])},

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use axum::Extension;
 use axum::extract::State;
+use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use throng_api_core::Bearer;
 use throng_api_core::limits::ACCESS_TOKEN_TIME;
@@ -11,7 +12,7 @@ use throng_wire::{Code, Tenant, UserId};
 use utoipa::ToSchema;
 
 use crate::app::App;
-use crate::app::extract::{Backend, Json, Query, id, time};
+use crate::app::extract::{Backend, Json, Path, Query, id, time};
 use crate::app::scan::Scan;
 use crate::limits::{LISTED_CHANNELS, LISTING_FULL_STEPS_MAX, LISTING_STEPS_MAX, SUBJECT_BYTES_MAX};
 use crate::problem::Problem;
@@ -76,6 +77,38 @@ pub(crate) async fn issue_token(
     let token =
         app.host.issue_in(service.tenant, subject, id(&device)?, ACCESS_TOKEN_TIME, (auth_time, is_managed));
     Ok((Extension(user), AccessToken::json(token, user))) // the audit log names the user
+}
+
+/// Which logins to end.
+#[derive(Deserialize, utoipa::IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub(crate) struct Devices {
+    /// Id of the only device to log out. Without it, all are.
+    #[param(format = "device-id")]
+    device: Option<String>,
+}
+
+/// Log out one of your users
+///
+/// The tokens that were issued until now stop working, and the sessions and notifications of their devices end. A new token works.
+#[utoipa::path(post, path = "/v1/service/users/{user}/logout", tag = "backend", responses(
+    (status = 204, description = "The user is logged out."),
+    (status = 403, description = "This needs a service token, or the user has an account.", body = Problem),
+    (status = 503, description = "The logout is not confirmed yet. Repeat the request.", body = Problem),
+), params(Devices))]
+pub(crate) async fn log_out_user(
+    State(app): State<Arc<App>>,
+    Backend(service): Backend,
+    Path(user): Path<String>,
+    Query(Devices { device }): Query<Devices>,
+) -> Result<(Extension<UserId>, StatusCode), Problem> {
+    let (tenant, user) = app.user_of_backend(service, app.user_id(&user)?).await?;
+    match device {
+        Some(device) => app.revoke_device(tenant, user, id(&device)?).await?,
+        None => app.end_all_logins(tenant, user).await?,
+    }
+    Ok((Extension(user), StatusCode::NO_CONTENT)) // the audit log names the user
 }
 
 impl App {

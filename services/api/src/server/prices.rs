@@ -155,6 +155,7 @@ const PRICES: &[(&str, &str, Price)] = &[
     ("GET", "/v1/service/users/{user}/erasure", reads(2)),
     ("POST", "/v1/service/users/{user}/erasure", writes(1)),
     ("GET", "/v1/service/users/{user}/export", reads(50)),
+    ("POST", "/v1/service/users/{user}/logout", writes(1)),
     ("GET", "/v1/threads", reads(10)),
     ("DELETE", "/v1/threads/{channel}/{seq}", writes(1)),
     ("POST", "/v1/token", NO_TOKEN),

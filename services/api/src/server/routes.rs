@@ -168,6 +168,7 @@ fn for_programs() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(outgoing::list_webhooks))
         .routes(routes!(outgoing::set_webhook, outgoing::delete_webhook))
         .routes(routes!(backend::issue_token))
+        .routes(routes!(backend::log_out_user))
         .routes(routes!(backend::list_tenant_channels))
         .routes(routes!(backend_users::set_profile))
         .routes(routes!(export::export_user))
