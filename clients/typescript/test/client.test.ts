@@ -343,6 +343,19 @@ test("SignedOut from the token callback stops the client", async () => {
   assert.equal(server.sessions.length, 0);
 });
 
+test("a token callback that hangs is called again", async (context) => {
+  context.mock.timers.enable({ apis: ["setTimeout"] });
+  let calls = 0;
+  const token = () => (++calls === 1 ? new Promise<string>(() => {}) : Promise.resolve("alice:1"));
+  start(new FakeServer(), "alice", { token });
+  for (let seconds = 0; seconds < 60 && calls < 2; seconds++) {
+    await new Promise(setImmediate);
+    context.mock.timers.tick(1000);
+  }
+  context.mock.timers.reset();
+  assert.equal(calls, 2);
+});
+
 test("groups: create, add, leave, and no row for a channel that was left", async () => {
   const server = new FakeServer();
   const [alice, bob] = [start(server), start(server, "bob")];

@@ -376,6 +376,21 @@ scenario("two programs with one token lose and double no message", skip, async (
   }
 });
 
+test("two programs that choose the same id do not take each other's message for their own", async (context) => {
+  context.mock.timers.enable({ apis: ["Date"], now: Date.now() });
+  const server = new FakeServer();
+  const { id } = server.direct("alice", "bob");
+  const clients = [1, 2].map(() => connect({ url: "http://throng.test", webSocket: server.WebSocket, token }));
+  context.after(() => Promise.all(clients.map((client) => client.close())));
+  const chats = clients.map((client) => client.channel(id));
+  for (const chat of chats) chat.events.subscribe(() => {});
+  await until(() => chats.every((chat) => !chat.events.snapshot.isLoading));
+  context.mock.timers.reset();
+  const outcomes = await Promise.all(chats.map((chat, number) => chat.send(`${number}`)));
+  const seqs = outcomes.map((outcome) => outcome.outcome === "stored" && outcome.seq);
+  assert.ok(seqs[0] && seqs[1] && seqs[0] !== seqs[1], JSON.stringify(outcomes));
+});
+
 test("sends that get higher ids keep their order, also with a new one between their refusals", async (context) => {
   const server = new FakeServer();
   const direct = server.direct("alice", "bob");

@@ -6,6 +6,8 @@
 export const HANGING_MS = 5000;
 /** From the start of a race to WELCOME. Long, because clients that give up early start over and slow a busy server. */
 export const CONNECT_MS_MAX = 30_000;
+/** How long the token callback may take. A `fetch` on a dead network may never end. */
+export const TOKEN_MS_MAX = 30_000;
 /** The bound of the first random delay, which doubles up to the maximum (W-CLOSE-2). */
 export const BACKOFF_MS = 500;
 export const BACKOFF_MS_MAX = 60_000;

@@ -26,6 +26,7 @@ import {
   REFUSALS_MAX,
   STABLE_MS,
   SUSPECT_MS,
+  TOKEN_MS_MAX,
   UPGRADE_MS,
   UPGRADE_MS_MAX,
   UPLINK_BYTES_PER_MS,
@@ -208,9 +209,15 @@ export class Connection {
     this.#session.state(state);
   }
 
-  /** Calls the token callback when its last call has ended. */
+  /** Calls the token callback when its last call has ended or was given up. */
   #token(refused: boolean): Promise<string> {
-    const token = this.#asked.then(() => this.#options.token({ refused }));
+    const token = this.#asked.then(() => {
+      let timer: ReturnType<typeof setTimeout>;
+      const late = new Promise<never>((_, reject) => {
+        timer = setTimeout(() => reject(new Error("the callback does not answer")), TOKEN_MS_MAX);
+      });
+      return Promise.race([this.#options.token({ refused }), late]).finally(() => clearTimeout(timer));
+    });
     this.#asked = token.catch(() => {});
     return token;
   }

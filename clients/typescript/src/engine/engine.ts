@@ -520,6 +520,9 @@ export class Engine implements Session, Backend {
     if (event.kind === "message" && sender) chan.names.set(event.from, sender);
     if (!origin) return;
     const device = origin.device === this.meta.device ? undefined : origin.device;
+    // Another program may have used the id as this device. The server's answer then decides.
+    const sent = chan.outbox.find(origin.clientMsgId, device)?.body;
+    if (sent && body.length && !isEncrypted(chan.id) && `${sent}` !== `${body}`) return;
     const key = this.sender.stored(chan, origin.clientMsgId, seq, event.time, device);
     if (key) (event as { key: string }).key = key;
   }

@@ -168,10 +168,10 @@ export class Sender {
     if (!send || !isOpen(send)) return;
     if (frame.rule !== RuleNo.GiveUp) return chan.outbox.refused(send, frame.code, frame.retryAfterMs);
     const isForgotten = frame.code === Code.UNKNOWN_OUTCOME;
-    // This was the first attempt, so another program has used higher ids as this device (W-PUB-6).
-    const isPassed = isForgotten && !send.tried;
+    // This was the first attempt, so another program has used this id or higher ones as this device (W-PUB-5, W-PUB-6).
+    const isPassed = (isForgotten || frame.code === Code.CONFLICT) && !send.tried;
     // A proxy may have repeated an HTTP request, whose first copy was stored.
-    const isLost = isPassed && !this.#host.connection.isPolling;
+    const isLost = isPassed && !(isForgotten && this.#host.connection.isPolling);
     if (isPassed && this.#renumber(chan, send, isLost)) return;
     send.error = isPassed ? failure(MISCONFIGURED, "another program sends as this device", "give up") : refusal(frame);
     this.#finish(chan, send, { outcome: isForgotten && !isLost ? "unknown" : "rejected", error: send.error });

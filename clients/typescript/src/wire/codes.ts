@@ -20,6 +20,7 @@ export const enum Code {
   RATE_LIMITED = 42,
   OUT_OF_ORDER = 43,
   BODY_TOO_LARGE = 60,
+  CONFLICT = 63,
   UNKNOWN_OUTCOME = 64,
   TOO_MANY_INFLIGHT = 65,
   LIMIT = 66,

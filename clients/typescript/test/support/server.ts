@@ -484,6 +484,8 @@ export class FakeServer {
         if (!mine) return this.refuseSend(session, frame, 62, 3);
         const key = `${user}/${session.device}/${clientMsgId}`;
         const earlier = mine.sends.get(key);
+        const isOther = earlier?.body.length && `${earlier.body}` !== `${body}`;
+        if (isOther) return this.refuseSend(session, frame, 63, 3);
         const origin = { device: session.device, clientMsgId };
         const sender = mine.members.indexOf(user) + 1;
         const refusal = !earlier && mine.changes.refusal({ kind, sender, body, attributes }, mine.events);
