@@ -6,7 +6,7 @@ use throng_wire::{BlobId, Cause, ChannelId, Seq};
 
 use crate::error::{Result, ThrongError, id};
 use crate::handle::Handle;
-use crate::outbox::{Draft, Entry, SendKind};
+use crate::outbox::{Attachment, Draft, Entry, SendKind};
 use crate::people::Member;
 use crate::timeline::Timeline;
 
@@ -37,8 +37,14 @@ impl Chat {
 
     async fn change(&self, kind: SendKind, seq: u64, text: String) -> Result<u64> {
         let entry = Entry::new(self.channel, kind, Some(seq), &Draft { text, ..Draft::default() });
+        self.enqueue(entry, Vec::new()).await
+    }
+
+    async fn enqueue(&self, entry: Entry, files: Vec<Attachment>) -> Result<u64> {
         let outbox = Arc::clone(&self.handle.outbox);
-        self.handle.run(|_| async move { outbox.enqueue(entry, &[]).await }).await
+        // The app's calls get here in their order, but their tasks may run in any.
+        let turn = Arc::clone(&outbox.entrance).lock_owned().await;
+        self.handle.run(|_| async move { outbox.enqueue(turn, entry, &files).await }).await
     }
 }
 
@@ -69,8 +75,7 @@ impl Chat {
     /// Sends a message with files or mentions, or a reply. Returns the id that it has in the timeline's `unsent`.
     pub async fn send_draft(&self, draft: Draft) -> Result<u64> {
         let entry = Entry::new(self.channel, SendKind::Message, None, &draft);
-        let outbox = Arc::clone(&self.handle.outbox);
-        self.handle.run(|_| async move { outbox.enqueue(entry, &draft.files).await }).await
+        self.enqueue(entry, draft.files).await
     }
 
     /// Replaces the text of one of the user's messages.
@@ -163,6 +168,11 @@ impl Chat {
                 if std::path::absolute(&path)?.parent().is_some_and(|parent| !parent.is_dir()) {
                     return Err(ThrongError::invalid(format!(
                         "The folder of {path:?} does not exist. Create it first."
+                    )));
+                }
+                if std::path::Path::new(&path).is_dir() {
+                    return Err(ThrongError::invalid(format!(
+                        "{path:?} is a folder. Give the path of a file in it."
                     )));
                 }
                 let _turn = turn.lock().await;

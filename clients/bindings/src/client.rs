@@ -19,7 +19,7 @@ use crate::list::ChatList;
 use crate::options::Options;
 use crate::people::Person;
 use crate::runtime::{self, random};
-use crate::session::{Http, LOGIN, Login, Status, TokenSource};
+use crate::session::{Http, LOGIN, LOGOUT, Login, Status, TokenSource};
 
 /// A stream of a client's status.
 #[derive(uniffi::Object)]
@@ -122,7 +122,10 @@ pub async fn connect(options: Options, subject: String, tokens: Arc<dyn TokenSou
         let device = format!("{:016x}", u128::from_be_bytes(runtime::random()?) as u64);
         let mut login = stored.unwrap_or(Login { subject, device, ..Login::default() });
         match login.ask_source(&*tokens, if has_token { TOKEN_WAIT } else { TOKEN_TIME_MAX }).await {
-            Err(ThrongError::LoggedOut) => return folder.erase().and(Err(ThrongError::LoggedOut)),
+            Err(ThrongError::LoggedOut) => {
+                Http::new(options.of_client("")?).try_logout(&login.access_token).await;
+                return folder.erase().and(Err(ThrongError::LoggedOut));
+            }
             Err(error) if !has_token || matches!(error, ThrongError::Invalid { .. }) => return Err(error),
             Ok(()) | Err(_) => {}
         }
@@ -291,28 +294,33 @@ impl Client {
 
     /// Ends the login and its notifications, and deletes its data on this device, including unsent messages. If the server
     /// cannot be reached, this fails unless `force` is set. After a forced logout, the user must end the login from another device.
-    /// The last token of a backend's user stays valid until it expires.
+    /// If a token source has no token for the logout, the data is deleted, and this fails with `Invalid`.
     #[uniffi::method(default(force = false))]
     pub async fn log_out(&self, force: bool) -> Result<()> {
         let handle = Arc::clone(&self.0);
         runtime::run(async move {
             let session = &handle.session;
             finish_work(&handle).await;
-            let (method, path) = if session.tokens.are_of_account() {
-                (Method::POST, "/v1/logout")
-            } else {
-                (Method::DELETE, PUSH)
-            };
-            let asked = session.ask(method, path, None);
-            if force {
+            let asked = session.ask(Method::POST, LOGOUT, None);
+            let failure = if force {
                 let _ = tokio::time::timeout(BACKGROUND_WAIT, asked).await;
-            } else if let Some(error) = asked.await.err().filter(ThrongError::is_temporary) {
+                None
+            } else {
+                asked.await.err()
+            };
+            if let Some(error) = failure.clone().filter(ThrongError::is_temporary) {
                 return Err(error);
             }
             session.end(ThrongError::LoggedOut);
             session.closed().await?;
             // The client may have ended earlier for another reason, and kept its data.
-            Folder::open(&session.options.folder)?.erase()
+            Folder::open(&session.options.folder)?.erase()?;
+            match failure.is_some() && !session.tokens.are_of_account() {
+                true => Err(ThrongError::invalid(
+                    "The data is deleted, but without a valid token the notifications go on. Have your backend log out the user.",
+                )),
+                false => Ok(()),
+            }
         })
         .await
     }

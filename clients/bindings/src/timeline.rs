@@ -83,6 +83,6 @@ impl Timeline {
         if mark.seq.0 == 0 {
             return Ok(());
         }
-        self.handle.run(|session| async move { Ok(session.client.mark_read(channel, mark).await?) }).await
+        self.handle.run(|session| async move { session.mark_read(channel, mark).await }).await
     }
 }

@@ -12,6 +12,7 @@ import sys
 import tempfile
 import time
 import unittest
+import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -423,6 +424,46 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
         state = await until(await theirs.timeline(), lambda state: len(texts(state)) == 2)
         self.assertIn("after a pause", repr(state.messages))
 
+    async def test_sends_that_overlap_keep_the_order_of_their_calls(self):
+        ada = await self.person()
+        chat = await ada.open_direct(ada.user())
+        await ada.go_to_background()
+        ids = await asyncio.gather(*(chat.send(str(number)) for number in range(600)))
+        self.assertEqual(ids, sorted(ids))
+
+    async def test_a_chat_that_was_read_without_a_connection_stays_read(self):
+        options = self.options()
+        ada, ben = await self.person(options), await self.person()
+        chat = ada.chat((await ben.open_direct(ada.user())).id())
+        await ben.chat(chat.id()).send("news")
+        await until(await ada.chats(), lambda state: state.rows and state.rows[0].unread == 1)
+        timeline = await chat.timeline()
+        await until(timeline, lambda state: "news" in texts(state) and not state.is_loading)
+        await ada.go_to_background(), await timeline.mark_read(), await ada.shut_down()
+        ada = await throng.resume(options)
+        await until(await ada.chats(), lambda state: not state.is_loading and state.rows[0].unread == 0)
+        await ada.shut_down()
+
+    async def test_a_logout_of_a_backends_user_ends_the_last_token(self):
+        class Leaving(Tokens):
+            last = None
+
+            async def token(self, device):
+                if self.last:
+                    raise ThrongError.LoggedOut()
+                self.last = await super().token(device)
+                return self.last
+
+        for is_reported_by_source in (False, True):
+            options, tokens = self.options(), Leaving("leaving")
+            client = await throng.connect(options, "leaving", tokens)
+            await (client.shut_down() if is_reported_by_source else client.log_out())
+            if is_reported_by_source:
+                with self.assertRaises(ThrongError.LoggedOut):
+                    await throng.connect(options, "leaving", tokens)
+            with self.assertRaisesRegex(urllib.error.HTTPError, "401"):
+                urllib.request.urlopen(urllib.request.Request(f"{URL}/v1/inbox", headers={"Authorization": f"Bearer {tokens.last}"}))
+
     async def test_chats_that_the_user_has_left_neither_stay_in_a_long_list_nor_hide_the_others(self):
         ada = await self.person(self.options(Node(self, THRONG_LIMITS__PER_PERSON="false").url))
         ids = [(await ada.create_group(f"Order {number}", [])).id() for number in range(110)]
@@ -479,6 +520,8 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
             (lambda: throng.sign_up(self.options(), "someone", "short"), "Refused", "A password has", "8 to 256 characters"),
             (lambda: throng.log_in(used, ada.name, PASSWORD), "Invalid", "has a login", "Resume it"),
             (lambda: throng.connect(used, "customer", Tokens("customer")), "Invalid", "an account", "Call resume"),
+            (lambda: throng.connect(self.options(), "ann", Tokens("eve")), "Invalid", "another user", "its `subject`"),
+            (lambda: chat.download(seq, "0" * 32, options.folder), "Invalid", "is a folder", "path of a file"),
             (lambda: throng.resume(options), "Storage", "in use", "close that one first"),
             (lambda: throng.with_login(self.options(), "eyJ"), "Invalid", "no login", "whole answer"),
             (lambda: ada.open_direct(ben.name), "Invalid", "not an id", "not a name"),

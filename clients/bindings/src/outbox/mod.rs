@@ -18,7 +18,7 @@ use throng_wire::{
     Action, Attributes, Cause, ChannelId, Content, Event, EventKind, MemberNo, Reaction, Seq, ServerTs,
     varint,
 };
-use tokio::sync::watch;
+use tokio::sync::{OwnedMutexGuard, watch};
 
 use crate::error::{Result, ThrongError, id};
 use crate::limits::{SENT_KEPT, UNSENT_MAX};
@@ -221,8 +221,8 @@ pub(crate) struct Outbox {
     pub(crate) entries: watch::Sender<Vec<Entry>>,
     /// The chats that have a sender.
     senders: Mutex<HashSet<ChannelId>>,
-    /// Held while files are copied, so that a later text does not overtake them.
-    entrance: tokio::sync::Mutex<()>,
+    /// Held from the app's call until its entry is stored, so that no later one overtakes it.
+    pub(crate) entrance: Arc<tokio::sync::Mutex<()>>,
 }
 
 impl Outbox {
@@ -276,7 +276,12 @@ impl Outbox {
         })
     }
 
-    pub(crate) async fn enqueue(self: &Arc<Self>, mut entry: Entry, files: &[Attachment]) -> Result<u64> {
+    pub(crate) async fn enqueue(
+        self: &Arc<Self>,
+        _turn: OwnedMutexGuard<()>,
+        mut entry: Entry,
+        files: &[Attachment],
+    ) -> Result<u64> {
         entry.content(&[])?;
         if files.len() > FILES_MAX {
             return Err(Cause::TooManyFiles.into());
@@ -284,7 +289,6 @@ impl Outbox {
         if entry.kind == SendKind::Message && entry.text.is_empty() && files.is_empty() {
             return Err(ThrongError::invalid("The message is empty. Give it a text or a file."));
         }
-        let _entrance = self.entrance.lock().await;
         if self.entries.borrow().len() >= UNSENT_MAX {
             return Err(ThrongError::unavailable(
                 "The outbox is full. Wait for a connection, or discard failed messages.",

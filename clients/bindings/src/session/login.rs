@@ -13,11 +13,14 @@ use throng_client::api::{Api, ApiError, Method};
 
 use super::Session;
 use crate::error::{Result, ThrongError};
-use crate::limits::TOKEN_TIME_MAX;
+use crate::limits::{BACKGROUND_WAIT, TOKEN_TIME_MAX};
 use crate::runtime::{lock, random};
 
 /// The key of the [`Login`] in the folder.
 pub(crate) const LOGIN: &str = "login";
+
+/// The request that ends the tokens and the notifications of a device.
+pub(crate) const LOGOUT: &str = "/v1/logout";
 
 /// Gets tokens from your backend, if your product has its own users.
 #[uniffi::export(with_foreign)]
@@ -71,6 +74,11 @@ impl Login {
         }
         if !old.is_null() && ["iss", "sub", "tenant"].iter().any(|name| old[name] != new[name]) {
             return Err(ThrongError::of_another_user());
+        }
+        if new["iss"] == "throng" && new["sub"] != self.subject {
+            return Err(ThrongError::invalid(
+                "The token is for another user. Pass its `subject` to connect.",
+            ));
         }
         // Two installations with one device would take each other's messages for their own.
         if new["iss"] == "throng" && new["dev"] != self.device {
@@ -138,6 +146,13 @@ impl Http {
         Ok(answer)
     }
 
+    /// Ends the notifications after the token source has reported a logout. That works only while the last token is valid.
+    pub(crate) async fn try_logout(&self, token: &str) {
+        if !token.is_empty() {
+            let _ = tokio::time::timeout(BACKGROUND_WAIT, self.ask(token, Method::POST, LOGOUT, None)).await;
+        }
+    }
+
     pub(crate) fn disconnect(&self) {
         lock(&self.idle).take();
     }
@@ -152,6 +167,9 @@ impl Session {
                 Some(source) => login.ask_source(&**source, TOKEN_TIME_MAX).await,
                 None => self.refresh(&mut login).await,
             };
+            if renewed == Err(ThrongError::LoggedOut) && !self.tokens.are_of_account() {
+                self.http.try_logout(old).await;
+            }
             if let Err(error @ (ThrongError::LoggedOut | ThrongError::Invalid { .. })) = &renewed {
                 self.end(error.clone());
             }

@@ -8,19 +8,22 @@ use std::sync::{Arc, Mutex};
 use throng_client::encryption::{Encryption, FileVault};
 use throng_client::files::Files;
 use throng_client::{CacheLimits, Client, ClientEvent, Notices, Reason, Store};
-use throng_wire::frame::{Fetch, Freshness, SyncEntry};
+use throng_wire::frame::{Fetch, Freshness, Mark, SyncEntry};
 use throng_wire::{ChannelId, Event, EventKind, Seq, UserId};
 use tokio::sync::{broadcast, watch};
 use tokio::task::JoinSet;
 
 pub use self::login::TokenSource;
 use self::login::Tokens;
-pub(crate) use self::login::{Http, LOGIN, Login};
+pub(crate) use self::login::{Http, LOGIN, LOGOUT, Login};
 use crate::error::{Result, ThrongError, id};
 use crate::folder::Folder;
 use crate::limits::{INBOX_CHANGES_MAX, RETRY_AFTER, SESSION_WAIT};
 use crate::options::Options;
 use crate::runtime::{Task, lock, without_panic};
+
+/// The beginning of the keys of read marks in the folder.
+const MARKS: &str = "read/";
 
 /// The state of a client's connection. Messages can be written in every state except `Ended`.
 #[derive(Clone, Debug, PartialEq, uniffi::Enum)]
@@ -113,11 +116,32 @@ impl Session {
         session.supply_tokens(token);
         tokio::spawn(Arc::clone(&session).close_at_end());
         session.spawn(Arc::clone(&session).follow(notices))?;
+        session.spawn(Arc::clone(&session).repeat_marks())?;
         if has_moved {
             let moved = Arc::clone(&session);
             session.spawn(async move { moved.confirm_url().await })?;
         }
         Ok(session)
+    }
+
+    /// Marks a chat as read. The client keeps the mark only in memory, so without a connection it also goes into the folder.
+    pub(crate) async fn mark_read(&self, channel: ChannelId, mark: Mark) -> Result<()> {
+        if !self.is_online() {
+            self.folder
+                .put(&format!("{MARKS}{channel}"), &(channel.to_string(), mark.seq.0, mark.messages))?;
+        }
+        Ok(self.client.mark_read(channel, mark).await?)
+    }
+
+    /// Sends the marks that an earlier run has made without a connection. Marks never fall, so a repetition is harmless.
+    async fn repeat_marks(self: Arc<Self>) -> Result<()> {
+        self.online().await;
+        for (channel, seq, messages) in self.folder.all::<(String, u64, u64)>(MARKS)? {
+            if self.client.mark_read(id(&channel)?, Mark { seq: Seq(seq), messages }).await.is_ok() {
+                self.folder.delete(&format!("{MARKS}{channel}"))?;
+            }
+        }
+        Ok(())
     }
 
     fn supply_tokens(self: &Arc<Self>, first: String) {
