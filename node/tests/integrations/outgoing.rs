@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::net::TcpListener;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicI64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicI64, Ordering};
 
 use serde_json::{Value, json};
 
@@ -71,19 +71,20 @@ fn every_event_arrives_in_order_while_requests_fail_and_a_leader_is_killed() {
 #[test]
 fn the_last_message_of_a_group_arrives_before_the_group_is_deleted() {
     let dir = tempfile::tempdir().expect("a directory");
-    let receiver = Receiver::start(|_| false);
+    let is_failing = Arc::new(AtomicBool::new(true));
+    let fails = Arc::clone(&is_failing);
+    let receiver = Receiver::start(move |_| fails.load(Ordering::Relaxed));
     let (node, _) = start(dir.path(), &allowing(&[&receiver.url]));
     let [mut shop, mut ann] = ["--service=shop", "--user=ann"]
         .map(|flag| minted(&node.websocket(), &dir.path().join("data"), &[flag, "--tenant=7"]));
     shop.must("PUT", "/v1/webhooks/all", webhook(&receiver.url, None));
-    // On a busy machine, the deletion may give up waiting. Without any wait, a message hardly ever arrives.
-    let arrived = (0..5).filter(|number| {
-        let group = ann.open_group();
-        ann.write(&group, &format!("goodbye {number}"));
-        shop.must("DELETE", &group, Value::Null);
-        receiver.events().iter().any(|event| event["text"] == format!("goodbye {number}"))
-    });
-    assert!(arrived.count() >= 3);
+    let [kept, lost] = [(); 2].map(|()| ann.open_group());
+    ann.write(&kept, "goodbye");
+    assert_eq!(shop.status("DELETE", &kept, Value::Null), 409);
+    shop.must("DELETE", &format!("{lost}?force=true"), Value::Null);
+    is_failing.store(false, Ordering::Relaxed);
+    wait("the deletion", || (shop.status("DELETE", &kept, Value::Null) == 204).then_some(()));
+    assert!(receiver.events().iter().any(|event| event["text"] == "goodbye"));
 }
 
 #[test]

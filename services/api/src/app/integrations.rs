@@ -7,7 +7,7 @@ use std::time::Instant;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::digest::{SHA256, digest};
-use throng_wire::{ChannelId, DeviceId, Seq, Tenant};
+use throng_wire::{ChannelId, Code, DeviceId, Seq, Tenant};
 use tokio::sync::Notify;
 use tokio::time::{sleep, timeout};
 
@@ -28,8 +28,19 @@ pub(crate) struct Integrations {
 }
 
 impl App {
-    /// Gives the webhooks of backends a moment to deliver a channel's events up to `head`, before these are deleted.
-    pub(crate) async fn flush_webhooks(&self, tenant: Tenant, channel: ChannelId, head: Seq) {
+    /// Gives the webhooks of backends a moment to deliver a channel's events up to `head`.
+    ///
+    /// # Errors
+    /// CONFLICT if they are still behind, or the error of the database.
+    pub(crate) async fn flush_webhooks(
+        &self,
+        tenant: Tenant,
+        channel: ChannelId,
+        head: Seq,
+    ) -> Result<(), Problem> {
+        if !self.has_database() {
+            return Ok(());
+        }
         let flush = async {
             let store = self.store().await?;
             if store.queue(self.host.epoch(), &[(tenant, channel, head)]).await? {
@@ -38,9 +49,10 @@ impl App {
             while store.is_delivering(tenant, channel).await? {
                 sleep(FLUSH_CHECK_EVERY).await;
             }
-            Ok::<_, Problem>(())
+            Ok(())
         };
-        let _ = timeout(FLUSH_WAIT_MAX, flush).await; // a deletion needs no database
+        let behind = "A webhook has not received all events of this group yet. Try again later, or lose them with ?force=true.";
+        timeout(FLUSH_WAIT_MAX, flush).await.unwrap_or_else(|_| Err(Problem::new(Code::CONFLICT, behind)))
     }
 }
 

@@ -8,7 +8,7 @@ use utoipa::ToSchema;
 
 use super::{Channel, Class, RoleName};
 use crate::app::caller::Caller;
-use crate::app::extract::{Json, Path, id};
+use crate::app::extract::{Json, Path, Query, id};
 use crate::problem::Problem;
 
 /// Settings of a channel. In a change, missing settings stay as they are.
@@ -200,6 +200,16 @@ pub(crate) async fn change_channel(
     Ok(Channel::json(changed))
 }
 
+/// How to delete a group.
+#[derive(Deserialize, utoipa::IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub(crate) struct Deletion {
+    /// Only for a backend: do not wait for its webhooks, which then miss the events that they have not received yet.
+    #[serde(default)]
+    force: bool,
+}
+
 /// Delete a group
 ///
 /// Its settings and events become unreadable at once. Its members are then removed, and its messages and files deleted.
@@ -208,19 +218,27 @@ pub(crate) async fn change_channel(
     (status = 204, description = "The group is deleted."),
     (status = 403, description = "You are not an owner, or the channel is under a legal hold.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
+    (status = 409, description = "Only for a backend: a webhook has not received all events of the group yet.", body = Problem),
     (status = 422, description = "The channel is direct.", body = Problem),
-))]
+), params(Deletion))]
 pub(crate) async fn delete_channel(
     caller: Caller,
     Path(channel): Path<String>,
+    Query(Deletion { force }): Query<Deletion>,
 ) -> Result<StatusCode, Problem> {
     let channel = id(&channel)?;
     // SPEC W-AUTH-9
     if caller.bearer.reach == Reach::Managed {
         return Err(Problem::new(Code::FORBIDDEN, "Only the backend deletes chats. Leave the chat instead."));
     }
-    let head = caller.ask(frame::Describe { channel }).await?.head;
-    caller.app.flush_webhooks(caller.bearer.tenant, channel, head).await;
+    if !(force && caller.bearer.is_service) {
+        let head = caller.ask(frame::Describe { channel }).await?.head;
+        let flushed = caller.app.flush_webhooks(caller.bearer.tenant, channel, head).await;
+        // A user can do nothing about a webhook, and must still be able to delete a group.
+        if caller.bearer.is_service {
+            flushed?;
+        }
+    }
     caller.ask(frame::CloseChannel { channel }).await?;
     if let Ok(store) = caller.app.store().await {
         // Deleting a group needs no database. A backend can still empty a record that stays.

@@ -159,11 +159,11 @@ impl Store {
         rows.fetch_all(&self.0).await?.iter().map(cursor).collect()
     }
 
-    /// Returns whether a backend's webhook whose receiver works still has events of this channel to deliver.
+    /// Returns whether a backend's webhook still has events of this channel to deliver.
     pub async fn is_delivering(&self, tenant: Tenant, channel: ChannelId) -> Result<bool, sqlx::Error> {
         let row = sqlx::query(
             "SELECT 1 FROM outgoing_webhooks JOIN webhook_cursors AS known ON webhook = id AND known.channel = $2 \
-             WHERE tenant = $1 AND is_service <> 0 AND failures = 0 AND queued_ms > 0 LIMIT 1",
+             WHERE tenant = $1 AND is_service <> 0 AND queued_ms > 0 LIMIT 1",
         );
         Ok(row.bind(i64::from(tenant.0)).bind(channel.to_string()).fetch_optional(&self.0).await?.is_some())
     }
