@@ -138,6 +138,11 @@ async fn chat_and_search(collector: &Collector, service: &PushService) {
     let source = home.path().join("zqxjsecret.png");
     fs::write(&source, WORDS[0].repeat(250_000)).expect("written");
     assert!(matches!(files.begin(room, &source, Treatment::Photo).await, Err(FileError::Metadata)));
+    let picked = home.path().join("1000000034");
+    for first in [&b"\xff\xd8\xff\xe1"[..], b"\0\0\0\x18ftypheic"] {
+        fs::write(&picked, first).expect("written");
+        assert!(matches!(files.begin(room, &picked, Treatment::Photo).await, Err(FileError::Metadata)));
+    }
     let upload = files.begin(room, &source, Treatment::AsFile).await.expect("begun");
     let attributes = Attributes::NONE
         .with_files(&[files.upload(&upload, |_| {}).await.expect("uploaded")])

@@ -61,6 +61,25 @@ pub(super) fn media_type(path: &Path) -> Option<&'static str> {
     })
 }
 
+/// Whether a file is a picture that may have a position, by its name or its first bytes. Pickers copy photos under any name.
+pub(super) async fn is_photo(path: &Path) -> io::Result<bool> {
+    let mut first = Vec::new();
+    fs::File::open(path).await?.take(12).read_to_end(&mut first).await?;
+    let has_signature = match &first[..] {
+        [0xff, 0xd8, 0xff, ..]
+        | [0x89, b'P', b'N', b'G', ..]
+        | [b'I', b'I', 42, 0, ..]
+        | [b'M', b'M', 0, 42, ..] => true,
+        [b'R', b'I', b'F', b'F', _, _, _, _, kind @ ..] => kind == b"WEBP",
+        [_, _, _, _, b'f', b't', b'y', b'p', brand @ ..] => {
+            [&b"hei"[..], b"hev", b"mif", b"msf", b"avi", b"crx"].iter().any(|start| brand.starts_with(start))
+        }
+        [_, _, _, _, b'J', b'X', b'L', b' ', ..] => true,
+        _ => false,
+    };
+    Ok(has_signature || media_type(path).is_some_and(|it| it.starts_with("image/")))
+}
+
 impl Files {
     /// Like [`Files::download`], for a file that a decrypted message describes.
     ///

@@ -17,7 +17,7 @@ use throng_wire::ChannelId;
 use tokio::io::{AsyncReadExt, AsyncSeekExt};
 use tokio::sync::mpsc;
 
-use super::encrypted::{media_type, read_blob};
+use super::encrypted::{is_photo, media_type, read_blob};
 use super::error::FileError;
 use super::http::{Chunks, Response, within};
 use super::limits::{CHUNK_BYTES, STALL_MAX, STORING_MAX};
@@ -46,11 +46,12 @@ impl Files {
             FileError::Local(io::Error::new(error.kind(), text))
         })?;
         let name = STANDARD.encode(path.file_name().unwrap_or_default().as_encoded_bytes());
-        let is_photo = media_type(path).is_some_and(|it| it.starts_with("image/"));
         let (metadata, key) = match (channel.is_encrypted(), treatment) {
             (false, Treatment::Photo) => (format!("filename {name}"), None),
             (false, Treatment::AsFile) => (format!("filename {name},as_file"), None),
-            (true, Treatment::Photo) if is_photo => return Err(FileError::Metadata),
+            (true, Treatment::Photo) if is_photo(path).await.map_err(FileError::Local)? => {
+                return Err(FileError::Metadata);
+            }
             (true, _) => {
                 let key = generate(&SystemRandom::new()).map_err(|_| io::Error::other("no random bytes"));
                 ("as_file".to_owned(), Some(key.map_err(FileError::Local)?.expose()))
