@@ -538,6 +538,14 @@ export interface Store {
   readonly kind: "throng-store";
 }
 
+/** A user of your own product, on one device. */
+export interface ProductUser {
+  /** The id of the device in the user's tokens. */
+  readonly device: DeviceId;
+  /** Your own id of the user. */
+  readonly subject: string;
+}
+
 // Accounts
 
 export interface Profile {

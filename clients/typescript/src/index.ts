@@ -1,9 +1,9 @@
 /** The main entry point: the client, accounts, and the functions that read and follow the events of channels. */
 
-import type { Account, ChannelEvent, Client, ConnectOptions, DeviceId, Notice, Store, UserId } from "./api.js";
+import type { Account, ChannelEvent, Client, ConnectOptions, Notice, ProductUser, Store, UserId } from "./api.js";
 import { connect as start, presenceOf as watch } from "./client/client.js";
 import { noticeOf as read } from "./client/settings.js";
-import { browserStore as openBrowserStore } from "./stores/browser-store.js";
+import { deleteBrowserStore as deleteStore, browserStore as openBrowserStore } from "./stores/browser-store.js";
 
 export { Accounts, type AccountsOptions, blocks, contacts, devices } from "./accounts.js";
 export type * from "./api.js";
@@ -23,15 +23,18 @@ export const connect: (options: ConnectOptions) => Client = start;
 
 /**
  * Keeps unsent messages, the channel list and recent events in IndexedDB. Undefined if the browser has none: the client
- * then keeps them in memory. The owner is an account or, if your own backend signs the tokens, the device id in them.
- * Devices must not share a store, nor use two.
+ * then keeps them in memory. The owner is an account or, if your own backend issues the tokens, one of its users. Each
+ * user has a store of their own on each device.
  *
  * All tabs with the same store share one connection (on https and localhost).
  *
  * The store of an account takes over the unsent messages of earlier logins that the server has ended.
  */
-export const browserStore: (owner: DeviceId | Pick<Account, "device" | "before">) => Store | undefined =
+export const browserStore: (owner: ProductUser | Pick<Account, "device" | "before">) => Store | undefined =
   openBrowserStore;
+
+/** Deletes the store of a user of your product, with its unsent messages. Call it when the user logs out. */
+export const deleteBrowserStore: (owner: ProductUser) => Promise<void> = deleteStore;
 
 /** What an event reports about settings, a member or a pinned message; undefined for other events. */
 export const noticeOf: (event: ChannelEvent) => Notice | undefined = read;

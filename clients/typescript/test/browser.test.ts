@@ -17,7 +17,13 @@ import { skip, Throng } from "./support/throng.js";
 import { PATIENCE_MS, until, untilIs } from "./support/until.js";
 
 const SCRIPT = `
-  import { browserStore, connect } from "./src/index.ts";
+  import { browserStore, connect, deleteBrowserStore } from "./src/index.ts";
+  globalThis.startProduct = (subject) => {
+    const owner = { device: "21", subject };
+    const token = async () => (await fetch(\`/token?\${subject}&21\`)).text();
+    globalThis.client = connect({ url: "URL", token, store: browserStore(owner) });
+    globalThis.logOut = () => deleteBrowserStore(owner);
+  };
   globalThis.start = async (user, device, peer, before = []) => {
     const token = async () => (await fetch(\`/token?\${user}&\${device}\`)).text();
     const store = browserStore({ device: \`\${device}\`, before });
@@ -32,6 +38,9 @@ const SCRIPT = `
 /** What {@link SCRIPT} defines. */
 interface Script {
   start(...words: unknown[]): Promise<void>;
+  startProduct(subject: string): void;
+  logOut(): Promise<void>;
+  client: Client;
 }
 
 /** What a page shows of its channel. */
@@ -65,7 +74,7 @@ before(async () => {
   throng = await Throng.start(origin);
   const firstApp = readFileSync("build/first-app.ts", "utf8");
   const pages = {
-    "/": SCRIPT.replace("URL", throng.url),
+    "/": SCRIPT.replaceAll("URL", throng.url),
     "/first-app": firstApp.replace('"http://127.0.0.1:4400"', "undefined"), // behind the proxy of this server
     "/other-origin": firstApp.replace("http://127.0.0.1:4400", throng.url),
   };
@@ -412,4 +421,20 @@ scenario("the first app of the README works from a listed origin, and tells othe
   await page.evaluate(() => (globalThis as unknown as Script).start("ida", 9));
   await printed;
   await page.waitForFunction("client.state.snapshot.isMisconfigured");
+});
+
+scenario("each user of a product has a store of their own in a browser, until they log out", skip, async () => {
+  context = await openContext();
+  const page = await context.newPage();
+  await page.goto(origin);
+  const stores = await page.evaluate(async () => {
+    const script = globalThis as unknown as Script;
+    for (const subject of ["bea", "cal"]) {
+      script.startProduct(subject);
+      await script.client.create([]); // with the other one's store, the client would close
+    }
+    await script.logOut();
+    return (await indexedDB.databases()).map(({ name }) => name);
+  });
+  assert.deepEqual(stores, ["throng-21-bea"]);
 });

@@ -332,6 +332,24 @@ test("a token for another user does not send the messages of the first one", asy
   assert.deepEqual([client.user, server.messages(direct)], [userOf("alice"), 0]);
 });
 
+test("what another user writes with this user's store is not sent in this user's name", async () => {
+  const server = new FakeServer();
+  const direct = server.direct("alice", "bob");
+  const disk = new Disk();
+  const first = start(server, "alice", { store: disk.open() });
+  await first.channel(direct.id).send("first");
+  await first.close();
+
+  const stranger = start(server, "carol", { store: disk.open() });
+  const early = await stranger.channel(direct.id).send("before the session");
+  const late = await stranger.channel(direct.id).send("after its end");
+  assert.deepEqual([early.outcome, late.outcome], ["rejected", "rejected"]);
+  await stranger.close();
+
+  await start(server, "alice", { store: disk.open() }).channel(direct.id).send("last");
+  assert.equal(server.messages(direct), 2);
+});
+
 test("SignedOut from the token callback stops the client", async () => {
   const server = new FakeServer();
   const client = start(server, "alice", {

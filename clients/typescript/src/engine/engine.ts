@@ -6,7 +6,7 @@
 
 import type { ChannelInfo, ConnectionState, ConnectOptions, Member, SendOutcome, ThrongError } from "../api.js";
 import { steadyNow } from "../base/clock.js";
-import { closed, type Failure, failure, thrown } from "../base/errors.js";
+import { closed, type Failure, failure, MISCONFIGURED, thrown } from "../base/errors.js";
 import {
   EVENTS_MAX,
   FOREGROUND,
@@ -342,7 +342,9 @@ export class Engine implements Session, Backend {
     const meta = this.meta;
     if (meta.user && meta.user !== user) {
       // The app has switched accounts. This user must not send the messages of the other one.
-      return this.connection.close("the store belongs to another user; give each user a store");
+      const reason = "the token is of another user; give each user a client and a store";
+      this.sender.refuseStranger(failure(MISCONFIGURED, reason, "give up"), !!this.#diagnose);
+      return this.connection.close(reason);
     }
     if (!meta.user) this.emit("user", (meta.user = user));
     if (meta.device && meta.device !== device) this.sender.disown();

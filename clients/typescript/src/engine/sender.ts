@@ -1,7 +1,7 @@
 /** Sends messages: from the call to its outcome, with a record in the store in between. */
 
 import type { SendOutcome, ThrongError } from "../api.js";
-import { disowned, failure, MISCONFIGURED, refusal } from "../base/errors.js";
+import { disowned, type Failure, failure, MISCONFIGURED, refusal } from "../base/errors.js";
 import { OUTCOMES_MAX, RENUMBERED_MAX, SAVE_AGAIN_MS, SENDS_MAX, WINDOW_MAX } from "../base/limits.js";
 import type { Connection } from "../connection/connection.js";
 import { Code, RuleNo } from "../wire/codes.js";
@@ -25,7 +25,7 @@ export interface Host {
   touch(chan: Chan): void;
 }
 
-const keyOf = ({ key }: Send): string => `s/${key}`;
+const keyOf = ({ key }: Pick<Send, "key">): string => `s/${key}`;
 
 export class Sender {
   readonly #host: Host;
@@ -33,6 +33,9 @@ export class Sender {
   readonly #channels = new Set<Chan>();
   /** Calls without an outcome, by the key of their message. A repeated call replaces the first one. */
   readonly #calls = new Map<string, (outcome: SendOutcome) => void>();
+
+  /** Why no message is taken any more. */
+  #refusal: Failure | undefined;
 
   constructor(host: Host) {
     this.#host = host;
@@ -57,6 +60,10 @@ export class Sender {
     const { sends } = chan.outbox;
     const known = meta.outcomes.find(([other]) => other === key);
     if (known) return known[1];
+    if (this.#refusal) {
+      this.#host.store?.change(keyOf({ key }), undefined); // another tab may have put it there
+      return { outcome: "rejected", error: this.#refusal };
+    }
     if (sends.length >= SENDS_MAX) return { outcome: "rejected", error: failure("busy", "too many unsent messages") };
     // Only the keys of encryption/room.ts begin like this.
     if (isEncrypted(chan.id) && key[0] !== "!") {
@@ -160,6 +167,20 @@ export class Sender {
       if (!outbox.sends.length) this.#channels.delete(chan);
     }
     return next;
+  }
+
+  /**
+   * Rejects all further messages, because the token is of another user than the store. `isFirst`: there was no session
+   * before, so the waiting calls are that user's too. The owner of the store must not send them later.
+   */
+  refuseStranger(error: Failure, isFirst: boolean): void {
+    this.#refusal = error;
+    for (const chan of isFirst ? this.#channels : []) {
+      for (const send of chan.outbox.sends.filter(({ key, state }) => state === "new" && this.#calls.has(key))) {
+        this.#finish(chan, send, { outcome: "rejected", error: (send.error = error) });
+        this.#host.store?.change(keyOf(send), undefined);
+      }
+    }
   }
 
   /** Takes an ERROR. */

@@ -1,7 +1,7 @@
 /** State in IndexedDB. */
 
-import type { Account, DeviceId, Store } from "../api.js";
-import { checkType } from "../base/arguments.js";
+import type { Account, DeviceId, ProductUser, Store } from "../api.js";
+import { checkType, demand } from "../base/arguments.js";
 import { Database, nameOf, open, RETIRED, settled } from "../base/database.js";
 import type { Engine } from "../engine/engine.js";
 import type { Backend, Emit, Entry } from "../engine/store.js";
@@ -64,10 +64,21 @@ class IndexedRecords implements Disk {
   }
 }
 
+/** The subject is a part of the name, so that the next user of a browser does not get this one's store. */
+function keyOf({ device, subject }: ProductUser): string {
+  return `${checkType(device, "device", "string")}-${checkType(subject, "subject", "string")}`;
+}
+
+/** See {@link import("../index.js").deleteBrowserStore}. */
+export async function deleteBrowserStore(owner: ProductUser): Promise<void> {
+  const name = nameOf(keyOf(checkType(owner, "owner", "object")));
+  if (globalThis.indexedDB) await settled(indexedDB.deleteDatabase(name));
+}
+
 /** See {@link import("../index.js").browserStore}. */
-export function browserStore(owner: DeviceId | Pick<Account, "device" | "before">): Store | undefined {
-  const { device, before } =
-    typeof owner === "string" ? { device: owner, before: [] } : checkType(owner, "account", "object");
+export function browserStore(owner: ProductUser | Pick<Account, "device" | "before">): Store | undefined {
+  demand(owner, "account", owner && typeof owner === "object", "an account, or { device, subject }");
+  const { device, before } = "before" in owner ? owner : { device: keyOf(owner), before: [] };
   if (!globalThis.indexedDB) return undefined;
   const share = (start: (emit: Emit) => Engine, emit: Emit): Backend => new Tabs(nameOf(device), start, emit);
   // Without locks, which need https, tabs cannot agree on who uses the store.
