@@ -181,7 +181,13 @@ impl Chat {
                         .transfer(|| session.files.download(channel, seq, blob, &path, drop))
                         .await;
                 }
-                let message = session.encryption().await?.device().await.message(channel, seq)?;
+                let encryption = session.encryption().await?;
+                let mut device = encryption.device().await;
+                if device.cursor(channel)? < seq.0 {
+                    device.update(channel).await?;
+                }
+                let message = device.message(channel, seq)?;
+                drop(device);
                 let files = message.map_err(|_| Cause::NoMessage)?.content.attributes.as_ref().files();
                 let file = files
                     .iter()

@@ -36,6 +36,7 @@ impl Handle {
         source: Option<Arc<dyn TokenSource>>,
     ) -> Result<Arc<Self>> {
         let session = Session::open(options, folder, login, source).await?;
+        session.spawn(crate::feed::drop_outdated_copies(Arc::clone(&session)))?;
         let outbox = Outbox::open(&session).inspect_err(|error| session.end(error.clone()))?;
         Ok(Arc::new(Self { session, outbox, feeds: Feeds::default(), downloads: Mutex::default() }))
     }

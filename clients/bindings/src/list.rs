@@ -195,6 +195,8 @@ impl Loader {
     fn save(&mut self, change: impl FnOnce(&mut Vec<ChatRow>)) {
         let before = self.saved.clone();
         change(&mut self.saved);
+        // The message may be deleted while the list is closed.
+        self.saved.iter_mut().filter(|row| row.is_encrypted).for_each(|row| row.preview.clear());
         if self.saved != before {
             let _ = self.session.folder.put(CHATS, &self.saved); // it is only a copy
         }

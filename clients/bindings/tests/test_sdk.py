@@ -439,10 +439,29 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
         await until(await ada.chats(), lambda state: state.rows and state.rows[0].unread == 1)
         timeline = await chat.timeline()
         await until(timeline, lambda state: "news" in texts(state) and not state.is_loading)
-        await ada.go_to_background(), await timeline.mark_read(), await ada.shut_down()
+        await ada.shut_down()
+        offline = await throng.resume(Options(url="http://127.0.0.1:1", folder=options.folder))
+        await (await offline.chat(chat.id()).timeline()).mark_read()
+        await offline.shut_down()
         ada = await throng.resume(options)
         await until(await ada.chats(), lambda state: not state.is_loading and state.rows[0].unread == 0)
         await ada.shut_down()
+
+    async def test_a_deleted_encrypted_message_or_group_leaves_the_folder_while_no_screen_shows_it(self):
+        options = self.options()
+        ada, ben = await self.person(), await self.person(options)
+        await ada.set_up_encryption(), await ben.set_up_encryption()
+        has = lambda text: text.encode() in Path(options.folder, "throng/app.db").read_bytes()
+        for text, deletes_group in [("first secret", False), ("second secret", True)]:
+            chat = await ada.create_group("Secret", [ben.user()], True)
+            await chat.send(text)
+            seq = (await shown(ben.chat(chat.id()), text)).seq
+            async with asyncio.timeout(60):
+                while not has(text):
+                    await asyncio.sleep(0.1)
+                await (ada.request("DELETE", f"/v1/channels/{chat.id()}") if deletes_group else chat.delete(seq))
+                while has(text):
+                    await asyncio.sleep(0.1)
 
     async def test_a_logout_of_a_backends_user_ends_the_last_token(self):
         class Leaving(Tokens):

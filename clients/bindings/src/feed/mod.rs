@@ -7,11 +7,12 @@ use std::collections::{BTreeMap, HashMap};
 use std::sync::{Arc, Mutex, Weak};
 
 use futures_util::FutureExt;
+use serde::{Deserialize, Serialize};
 use throng_client::encryption::{Decrypted, Unreadable};
 use throng_client::{Cursor, Error, Start, Subscription, SubscriptionEvent};
 use throng_wire::event::Membership;
-use throng_wire::frame::{Freshness, Mark};
-use throng_wire::{ChannelId, Code, ContentState, Event, EventChange, EventKind, MemberNo, Seq};
+use throng_wire::frame::{Freshness, Mark, SyncEntry};
+use throng_wire::{ChannelId, Code, ContentState, Event, EventChange, EventKind, MemberNo, Seq, UserSeq};
 use tokio::sync::{Notify, watch};
 use tokio::time::{Instant, sleep_until};
 
@@ -19,7 +20,7 @@ pub use self::message::{FileInfo, Message, MessageKind, Reaction};
 pub use self::readers::{Access, ReaderChange};
 use crate::error::{Result, ThrongError};
 use crate::limits::{
-    NAMES_LIFE, PAGE_EVENTS, PAGES_AT_ONCE, SAVE_AFTER, SENDERS_MAX, TIMELINE_PAGE, TIMELINE_SIZE,
+    INBOX_LAG, NAMES_LIFE, PAGE_EVENTS, PAGES_AT_ONCE, SAVE_AFTER, SENDERS_MAX, TIMELINE_PAGE, TIMELINE_SIZE,
     TIMELINE_SIZE_MAX,
 };
 use crate::people::Person;
@@ -56,10 +57,10 @@ impl Feeds {
         if let Some(feed) = feeds.get(&channel).and_then(Weak::upgrade) {
             return Ok(feed);
         }
-        let saved: Option<(u64, Vec<Message>)> = session.folder.get(&key(channel)).ok().flatten(); // it is only a copy
-        let (own, messages) = saved.unwrap_or_default();
+        let Saved { own, seq, count, messages } = Saved::of(session, channel).unwrap_or_default();
+        let mark = Mark { seq: Seq(seq), messages: count };
         let (shown, loaded) =
-            watch::channel(Loaded { messages, own: Seq(own), is_loading: true, ..Loaded::default() });
+            watch::channel(Loaded { messages, mark, own: Seq(own), is_loading: true, ..Loaded::default() });
         let older = Arc::new(Notify::new());
         let _task =
             session.spawn_owned(follow(Arc::clone(session), channel, Arc::new(shown), Arc::clone(&older)))?;
@@ -67,6 +68,56 @@ impl Feeds {
         feeds.insert(channel, Arc::downgrade(&feed));
         Ok(feed)
     }
+}
+
+/// The copy of a chat's newest messages, for a start without a network.
+#[derive(Default, Serialize, Deserialize)]
+struct Saved {
+    own: u64,
+    /// The newest event that the messages reflect, and the number of messages through it.
+    seq: u64,
+    count: u64,
+    messages: Vec<Message>,
+}
+
+impl Saved {
+    fn of(session: &Session, channel: ChannelId) -> Option<Self> {
+        session.folder.get(&key(channel)).ok().flatten() // it is only a copy
+    }
+}
+
+/// Deletes the copies that may show what was deleted: those of chats that the user has left, and those of encrypted chats that
+/// have had other events than new messages. A copy changes otherwise only while its timeline is open.
+pub(crate) async fn drop_outdated_copies(session: Arc<Session>) -> Result<()> {
+    let mut changes = session.inbox.subscribe();
+    let mut cursor = UserSeq(0);
+    loop {
+        let review = async {
+            loop {
+                let page = session.client.sync(core::mem::take(&mut cursor)).await?;
+                for entry in page.entries.iter().filter(|entry| is_outdated(&session, entry)) {
+                    session.folder.delete(&key(entry.channel))?;
+                }
+                cursor = page.cursor;
+                if !page.more {
+                    return Ok(());
+                }
+            }
+        };
+        if session.attempt(review, drop).await.is_some() {
+            let _ = changes.recv().await;
+            tokio::time::sleep(INBOX_LAG).await;
+            changes = changes.resubscribe();
+        }
+    }
+}
+
+fn is_outdated(session: &Session, entry: &SyncEntry) -> bool {
+    let has_changes = |saved: Saved| {
+        entry.head.0 > saved.seq && Some(entry.head.0 - saved.seq) != entry.messages.checked_sub(saved.count)
+    };
+    let saved = (entry.has_left || entry.channel.is_encrypted()).then(|| Saved::of(session, entry.channel));
+    saved.flatten().is_some_and(|saved| entry.has_left || has_changes(saved))
 }
 
 /// The key of a chat's newest messages in the folder.
@@ -219,7 +270,10 @@ impl Window {
         let loaded = self.shown.borrow();
         let newest = &loaded.messages[loaded.messages.len().saturating_sub(TIMELINE_PAGE)..];
         if self.save_at.take().is_some() {
-            let _ = self.session.folder.put(&key(self.channel), &(loaded.own.0, newest)); // it is only a copy
+            let Loaded { own, mark, .. } = *loaded;
+            let saved =
+                Saved { own: own.0, seq: mark.seq.0, count: mark.messages, messages: newest.to_vec() };
+            let _ = self.session.folder.put(&key(self.channel), &saved); // it is only a copy
         }
     }
 
