@@ -205,7 +205,7 @@ fn wishes(headers: &HeaderMap) -> Result<Wishes, Problem> {
         let value = STANDARD.decode(value).map_err(refusal)?;
         match key {
             "filename" => wishes.name = Some(String::from_utf8_lossy(&value).into_owned()),
-            "as_file" => wishes.as_file = value != b"false",
+            "as_file" => wishes.as_file = !matches!(&value.to_ascii_lowercase()[..], b"false" | b"0"),
             _ => {}
         }
     }
