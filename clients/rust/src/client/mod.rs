@@ -309,7 +309,7 @@ impl Client {
         self.ask(Join { channel, user }).await
     }
 
-    /// Leaves a channel and ends the subscription to it.
+    /// Leaves a channel and ends the subscription to it with [`Code::NOT_FOUND`].
     ///
     /// # Errors
     /// See [`Error`].

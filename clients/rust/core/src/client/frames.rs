@@ -9,7 +9,9 @@ use throng_wire::frame::{
     Ack, Answer, Deliver, Digest, ErrorFrame, ErrorScope, Frame, Lagged, Leave, Op, Page, Ping, Pong, Reset,
     ResetChannel, SeenBy, Subscribed, SyncEntry, Synced,
 };
-use throng_wire::{ChannelId, ClientMsgId, ContentState, Epoch, Event, EventKind, RequestId, Seq, UserId};
+use throng_wire::{
+    Cause, ChannelId, ClientMsgId, Code, ContentState, Epoch, Event, EventKind, RequestId, Seq, UserId,
+};
 
 use super::Client;
 use crate::codec::{Closed, CodecError};
@@ -79,8 +81,11 @@ impl Client {
     fn answered(&mut self, now: Instant, request: RequestId, answer: Answer) {
         match (self.requests.owner(request), answer) {
             (Some(Owner::User(asked)), answer) if asked.expects(&answer) => {
-                if let Op::Leave(Leave { channel, user: UserId::NIL }) = **asked {
-                    self.drop_feed(channel);
+                if let Op::Leave(Leave { channel, user: UserId::NIL }) = **asked
+                    && self.drop_feed(channel)
+                {
+                    let detail = Cause::NotMember.sentence().into();
+                    self.emit(ClientEvent::SubscriptionEnded { channel, code: Code::NOT_FOUND, detail });
                 }
                 self.answer(request, Ok(answer));
             }
