@@ -6,6 +6,7 @@ use throng_wire::{BlobId, Cause, ChannelId, Seq};
 
 use crate::error::{Result, ThrongError, id};
 use crate::handle::Handle;
+use crate::limits::INBOX_LAG;
 use crate::outbox::{Attachment, Draft, Entry, SendKind};
 use crate::people::Member;
 use crate::timeline::Timeline;
@@ -129,7 +130,13 @@ impl Chat {
         let channel = self.channel;
         let change = throng_wire::frame::FlagChange::Accepted(accepts);
         self.handle
-            .run_awake(|session| async move { Ok(session.client.set_flag(channel, change).await?) })
+            .run_awake(|session| async move {
+                if session.client.set_flag(channel, change).await.is_err() {
+                    tokio::time::sleep(INBOX_LAG).await; // the inbox may not have a new chat yet
+                    session.client.set_flag(channel, change).await?;
+                }
+                Ok(())
+            })
             .await
     }
 

@@ -19,21 +19,27 @@ use crate::list::ChatList;
 use crate::options::Options;
 use crate::people::Person;
 use crate::runtime::{self, random};
-use crate::session::{Http, LOGIN, LOGOUT, Login, Status, TokenSource};
+use crate::session::{Http, LOGIN, LOGOUT, Login, Session, Status, TokenSource};
 
 /// A stream of a client's status.
 #[derive(uniffi::Object)]
-pub struct Statuses(Mutex<Option<watch::Receiver<Status>>>);
+pub struct Statuses {
+    statuses: Mutex<Option<watch::Receiver<Status>>>,
+    session: Arc<Session>,
+}
 
 #[uniffi::export]
 impl Statuses {
-    /// The first call returns the current status, and later calls wait for a change. After `Ended`, it returns nothing.
+    /// The first call returns the current status, and later calls wait for a change. `Ended` comes when the folder is free for
+    /// another client. After it, this returns nothing.
     pub async fn next(&self) -> Option<Status> {
-        let mut statuses = self.0.lock().await;
+        let mut statuses = self.statuses.lock().await;
         let receiver = statuses.as_mut()?;
-        let _ = receiver.changed().await; // without a sender, the last status is `Ended`
+        let _ = receiver.changed().await; // the session has the sender
         let status = receiver.borrow_and_update().clone();
-        statuses.take_if(|_| matches!(status, Status::Ended { .. }));
+        if statuses.take_if(|_| matches!(status, Status::Ended { .. })).is_some() {
+            let _ = self.session.closed().await;
+        }
         Some(status)
     }
 }
@@ -150,7 +156,7 @@ impl Client {
     pub fn statuses(&self) -> Arc<Statuses> {
         let mut statuses = self.0.session.status.subscribe();
         statuses.mark_changed();
-        Arc::new(Statuses(Mutex::new(Some(statuses))))
+        Arc::new(Statuses { statuses: Mutex::new(Some(statuses)), session: Arc::clone(&self.0.session) })
     }
 
     /// Opens a stream of the user's chats, newest first.
@@ -262,12 +268,10 @@ impl Client {
     /// A POST is sent only once, and may have been carried out after `Unavailable`.
     #[uniffi::method(default(body = None))]
     pub async fn request(&self, method: String, path: String, body: Option<String>) -> Result<String> {
-        if path == "/v1/me/password" && self.0.outbox.has_unsent() {
-            return Err(ThrongError::invalid(
-                "A new password ends this login, and its unsent messages would be lost. Wait for them, or discard them.",
-            ));
-        }
         self.0.run(|session| async move {
+            if path == PASSWORD {
+                return Err(ThrongError::invalid("A new password ends this login. Call change_password instead."));
+            }
             let is_path = path.starts_with("/v1/") && path.bytes().all(|byte| byte.is_ascii_graphic());
             let method = method.to_ascii_uppercase().parse().ok().filter(|_| is_path);
             let wrong = "The method or the path is malformed. Give a method such as GET, and a path that begins with /v1/ and has its other characters percent-encoded.";
@@ -276,6 +280,27 @@ impl Client {
             let wrong = |error| format!("The body is not JSON: {error}. Encode it with a JSON library.");
             let body = body.map_err(wrong).map_err(ThrongError::invalid)?;
             Ok(session.ask(method, &path, body.as_ref()).await?.to_string())
+        })
+        .await
+    }
+
+    /// Changes the password, which ends all logins and this client. Returns the client of a new login in the same folder, which needs
+    /// the recovery key for encrypted chats. It fails with `Invalid` if unsent messages would be lost.
+    pub async fn change_password(&self, password: String, new_password: String) -> Result<Arc<Client>> {
+        let handle = Arc::clone(&self.0);
+        runtime::run(async move {
+            let session = &handle.session;
+            finish_work(&handle).await;
+            if handle.outbox.has_unsent() {
+                return Err(ThrongError::invalid(
+                    "A new password ends this login, and its unsent messages would be lost. Wait for them, or discard them.",
+                ));
+            }
+            let body = json!({"password": password, "new_password": new_password});
+            let answer = session.ask(Method::POST, PASSWORD, Some(&body)).await?;
+            session.end(ThrongError::LoggedOut);
+            session.closed().await?;
+            with_login(session.options.clone(), answer.to_string()).await
         })
         .await
     }
@@ -326,6 +351,7 @@ impl Client {
     }
 }
 
+const PASSWORD: &str = "/v1/me/password";
 const PUSH: &str = "/v1/devices/self/push";
 
 /// Gives the outbox and the archive of encrypted chats some time, while there is a connection or an attempt at one.

@@ -165,6 +165,10 @@ impl From<ApiError> for ThrongError {
 impl From<FileError> for ThrongError {
     fn from(error: FileError) -> Self {
         match error {
+            // A proxy may answer anything while the server is replaced. Only its limit for bodies stays.
+            FileError::Refused { status, code: None, .. } if status != 413 => {
+                Self::unavailable(format!("A proxy has answered {status} in place of the server."))
+            }
             FileError::Refused { status, code, detail, .. } => Self::of_http(status, code, detail),
             FileError::Network(_) => Self::unavailable(error),
             FileError::Local(error) => error.into(),

@@ -345,14 +345,36 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
         await ada.go_to_background()
         await chat.send("unsent")
         with self.assertRaisesRegex(ThrongError.Invalid, "would be lost"):
-            await ada.request("POST", "/v1/me/password", json.dumps({"password": PASSWORD, "new_password": PASSWORD + "!"}))
+            await ada.change_password(PASSWORD, PASSWORD + "!")
         await ada.shut_down()
         lost = await throng.resume(Options(url=Node(self).url, folder=options.folder))
         self.assertIn("one folder for each server", (await until(lost.statuses(), lambda status: status.is_ended())).error.detail)
         await lost.shut_down()
         ada = await throng.resume(options)
         await shown(ada.chat(chat.id()), "unsent")
+        ada = await ada.change_password(PASSWORD, PASSWORD + "!")
+        await shown(ada.chat(chat.id()), "unsent")
         await ada.shut_down()
+
+    async def test_an_open_timeline_goes_on_after_its_user_has_left_and_is_back(self):
+        ada, ben = await self.person(), await self.person()
+        chat = await ada.create_group("Team", [ben.user()])
+        theirs = ben.chat(chat.id())
+        timeline = await theirs.timeline()
+        await until(timeline, lambda state: not state.is_loading)
+        await theirs.leave()
+        await until(timeline, lambda state: state.error)
+        await chat.add(ben.user()), await theirs.answer_request(True), await chat.send("back")
+        await until(timeline, lambda state: "back" in texts(state))
+
+    async def test_the_folder_is_free_when_the_status_says_that_the_login_has_ended(self):
+        options = self.options()
+        ada = await self.person(options)
+        statuses = ada.statuses()
+        with contextlib.suppress(ThrongError.LoggedOut):
+            await ada.request("POST", "/v1/logout")
+        await until(statuses, lambda status: status.is_ended())
+        await (await throng.log_in(options, ada.name, PASSWORD)).shut_down()
 
     async def test_a_message_in_flight_during_a_restore_is_stored_once_and_lost_ones_do_not_look_unsent(self):
         for restarts in (False, True):
