@@ -179,6 +179,12 @@ fn a_customer_does_not_inherit_a_chat_and_the_backend_appoints_its_owner() {
     for member in [&mut ann, &mut eve] {
         member.must("DELETE", &format!("{order}/members/me"), Value::Null);
     }
+    shop.backend.must("PATCH", &format!("{order}/members/sub:seller"), json!({"role": "owner"}));
+    assert_eq!(seller.get(&order)["role"], "owner", "a chat that everyone has left can go on");
+    wait("the chat is in the list", || {
+        seller.get("/v1/inbox").to_string().contains(id_of(&order)).then_some(())
+    });
+    seller.must("DELETE", &format!("{order}/members/me"), Value::Null);
     assert_eq!(shop.rival.status("DELETE", &order, Value::Null), 404);
     assert_eq!([(); 2].map(|()| shop.backend.status("DELETE", &order, Value::Null)), [204, 404]);
 

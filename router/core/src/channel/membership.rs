@@ -218,7 +218,7 @@ impl Channel {
 
     /// Adds a new user or a former member. Leaving has ended the rights of admins and owners, but a reader remains a
     /// reader, and a mute continues.
-    fn add_member(
+    pub(super) fn add_member(
         &mut self,
         disk: Disk<'_>,
         ts: ServerTs,

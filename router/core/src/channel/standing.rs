@@ -6,6 +6,7 @@ use throng_wire::cause::Cause;
 use throng_wire::event::{EventKind, Membership, Restriction, Standing};
 use throng_wire::frame::{ChannelClass, Measure, Role};
 use throng_wire::ids::{MemberNo, ServerTs, UserId};
+use throng_wire::peer::Admission;
 
 use super::rights::{Operation, authorize};
 use super::{Channel, Disk, MemberRecord};
@@ -77,9 +78,15 @@ impl Channel {
         if self.class == ChannelClass::Direct {
             return Ok(Outcome::Refused(Cause::Direct));
         }
-        let Some(record) = self.members.find(disk, user)? else {
+        let Some(mut record) = self.members.find(disk, user)? else {
             return Ok(Outcome::Refused(Cause::NeverMember));
         };
+        // No member is left for whom the backend could add one.
+        if self.members.present() == 0 && !record.is_restricted(self.time(ts)) {
+            let number = record.number;
+            self.add_member(disk, ts, record, (number, Admission::Complete))?;
+            record = self.members.given(disk, number)?;
+        }
         match self.impose(disk, ts, &record, &record, Measure::Role(Role::Owner))? {
             Ok(()) => self.outcome(disk, record.number),
             Err(cause) => Ok(Outcome::Refused(cause)),
