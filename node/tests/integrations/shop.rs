@@ -248,6 +248,18 @@ fn a_backend_logs_out_one_device_or_all_and_brings_no_erased_user_back() {
 }
 
 #[test]
+fn an_account_does_not_see_the_customers_of_a_backend_in_its_tenant() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (node, mut alice) = start(dir.path(), "");
+    let mut backend = minted(&node.websocket(), &dir.path().join("data"), &["--service=shop"]);
+    backend.must("PUT", "/v1/service/users/sub:17", json!({"display_name": "Bea"}));
+    let group = alice.must("POST", "/v1/channels", json!({"class": "group", "members": ["sub:17"]}));
+    let members = format!("/v1/channels/{}/members?profiles=true", text(&group["id"]));
+    let sees_bea = |caller: &mut Person| names(&caller.get(&members)["users"]).contains(&"Bea");
+    assert_eq!([&mut alice, &mut backend].map(sees_bea), [false, true]);
+}
+
+#[test]
 fn a_backend_deletes_no_message_of_others_for_a_member() {
     let mut shop = Shop::start("");
     let [mut seller, eve] = ["seller", "eve"].map(|subject| shop.user(subject));

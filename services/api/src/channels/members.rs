@@ -89,8 +89,7 @@ pub(super) async fn listed(
     let frame::MembersPage { more, members, .. } =
         caller.ask(frame::Members { channel, after, limit, list }).await?;
     let ids = Vec::from_iter(members.iter().map(|member| member.user));
-    let users =
-        if range.profiles { Some(caller.app.profiles(caller.bearer.tenant, &ids).await?) } else { None };
+    let users = if range.profiles { Some(caller.app.profiles_for(caller.bearer, &ids).await?) } else { None };
     let members = members.into_iter().map(|member| Member {
         member: member.member.0,
         user: member.user.to_string(),

@@ -72,6 +72,23 @@ pub(crate) async fn set_profile(
 }
 
 impl App {
+    /// Like [`App::profiles`], for the members of a caller's chats. An account can add any id to a chat, so it sees no users of a
+    /// backend that shares its tenant.
+    pub(crate) async fn profiles_for(
+        &self,
+        caller: Bearer,
+        users: &[UserId],
+    ) -> Result<Vec<Profile>, Problem> {
+        let mut profiles = self.profiles(caller.tenant, users).await?;
+        if profiles.iter().any(|profile| profile.name.is_empty())
+            && let Some(store) = self.accounts_of(caller.tenant).await?
+            && !store.people(&[caller.user]).await?.is_empty()
+        {
+            profiles.retain(|profile| !profile.name.is_empty());
+        }
+        Ok(profiles)
+    }
+
     /// Returns the profiles of those users of a tenant who have one, in the order of their ids. The caller has checked that they may
     /// be seen.
     pub(crate) async fn profiles(&self, tenant: Tenant, users: &[UserId]) -> Result<Vec<Profile>, Problem> {

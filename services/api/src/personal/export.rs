@@ -233,7 +233,7 @@ impl Archive {
         // A former member does not learn the present name.
         let name =
             self.person.ask(Describe { channel }).await.map_or(Value::Null, |it| json!(*it.values().name));
-        let peer = self.person.app.profiles(self.person.bearer.tenant, &[sent.range.peer]).await?.pop();
+        let peer = self.person.app.profiles_for(self.person.bearer, &[sent.range.peer]).await?.pop();
         self.count(1)?;
         self.begin(&format!("chats/{channel}.jsonl"))?;
         self.write(

@@ -196,7 +196,7 @@ async fn settings_of(caller: &Caller, entry: &SyncEntry) -> (Option<String>, Opt
 /// Returns the profiles of the users of these chats. The list is useful without names, so it does not need the database.
 async fn people(caller: &Caller, chats: &[Chat]) -> Vec<Profile> {
     let users: BTreeSet<UserId> = chats.iter().flat_map(|chat| chat.users).flatten().collect();
-    caller.app.profiles(caller.bearer.tenant, &Vec::from_iter(users)).await.unwrap_or_default()
+    caller.app.profiles_for(caller.bearer, &Vec::from_iter(users)).await.unwrap_or_default()
 }
 
 /// The text of an [`Inbox`]. Each channel and each profile is a separate part, because different people write them.
