@@ -147,19 +147,33 @@ impl Chat {
         self.handle.run(|session| async move { session.members(channel, after, false).await }).await
     }
 
-    /// Adds a user to a group.
+    /// Adds a user to a group. A hidden history must keep earlier messages from them, so this waits up to 30 seconds for those that
+    /// are unsent, and then fails with `Unavailable`.
     pub async fn add(&self, user: String) -> Result<()> {
         let channel = self.channel;
+        let outbox = Arc::clone(&self.handle.outbox);
         self.handle
-            .run_awake(|session| async move { Ok(session.client.add(channel, id(&user)?).await.map(drop)?) })
+            .run_awake(|session| async move {
+                let user = id(&user)?;
+                if !outbox.flush(channel).await {
+                    return Err(ThrongError::unavailable(
+                        "Earlier messages are still unsent. Try again later.",
+                    ));
+                }
+                Ok(session.client.add(channel, user).await.map(drop)?)
+            })
             .await
     }
 
-    /// Leaves a group.
+    /// Leaves a group, after waiting up to 30 seconds for its unsent messages. Those that are left fail.
     pub async fn leave(&self) -> Result<()> {
         let channel = self.channel;
+        let outbox = Arc::clone(&self.handle.outbox);
         self.handle
-            .run_awake(|session| async move { Ok(session.client.leave(channel).await.map(drop)?) })
+            .run_awake(|session| async move {
+                outbox.flush(channel).await;
+                Ok(session.client.leave(channel).await.map(drop)?)
+            })
             .await
     }
 

@@ -356,6 +356,20 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
         await shown(ada.chat(chat.id()), "unsent")
         await ada.shut_down()
 
+    async def test_adding_and_leaving_wait_for_earlier_messages_and_slow_mode_can_end_early(self):
+        ada, ben, carol = await self.person(), await self.person(), await self.person()
+        chat = await ada.create_group("Team", [ben.user()])
+        configure = lambda **settings: ada.request("PATCH", f"/v1/channels/{chat.id()}", json.dumps(settings))
+        await configure(hide_history=True, slow_mode_s=3600)
+        theirs = ben.chat(chat.id())
+        await theirs.send("first"), await theirs.send("held")
+        await shown(chat, "first"), await asyncio.sleep(1)
+        await configure(slow_mode_s=0)
+        await shown(chat, "held")
+        await theirs.send("private"), await theirs.add(carol.user())
+        await theirs.send("bye"), await theirs.leave()
+        self.assertEqual(texts(await until(await carol.chat(chat.id()).timeline(), lambda state: "bye" in texts(state))), ["bye"])
+
     async def test_an_open_timeline_goes_on_after_its_user_has_left_and_is_back(self):
         ada, ben = await self.person(), await self.person()
         chat = await ada.create_group("Team", [ben.user()])

@@ -350,6 +350,16 @@ test("what another user writes with this user's store is not sent in this user's
   assert.equal(server.messages(direct), 2);
 });
 
+test("adding someone and leaving wait for earlier messages", async () => {
+  const server = new FakeServer();
+  const order: string[] = [];
+  const group = await start(server, "alice", { store: new Disk().open() }).create([userOf("bob")]);
+  server.intercept = ({ name }) => !order.push(name);
+  await Promise.all([group.send("private"), group.add(userOf("carol"))]);
+  await Promise.all([group.send("bye"), group.leave()]);
+  assert.equal(order.filter((name) => /PUBLISH|JOIN|LEAVE/.test(name)).join(), "PUBLISH,JOIN,PUBLISH,LEAVE");
+});
+
 test("SignedOut from the token callback stops the client", async () => {
   const server = new FakeServer();
   const client = start(server, "alice", {

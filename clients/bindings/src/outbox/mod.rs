@@ -21,7 +21,7 @@ use throng_wire::{
 use tokio::sync::{OwnedMutexGuard, watch};
 
 use crate::error::{Result, ThrongError, id};
-use crate::limits::{SENT_KEPT, UNSENT_MAX};
+use crate::limits::{SENT_KEPT, SESSION_WAIT, UNSENT_MAX};
 use crate::session::Session;
 
 /// A file to send. The outbox copies it, so the app may delete it afterwards.
@@ -261,6 +261,17 @@ impl Outbox {
     /// Waits until every message is stored or has failed.
     pub(crate) async fn idle(&self) {
         let _ = self.entries.subscribe().wait_for(|entries| !entries.iter().any(Entry::is_waiting)).await;
+    }
+
+    /// Waits a while for the messages that a chat has at present. Returns whether all are stored or have failed.
+    pub(crate) async fn flush(&self, channel: ChannelId) -> bool {
+        let channel = channel.to_string();
+        let last = self.entries.borrow().last().map_or(0, |entry| entry.id);
+        let waits = |entry: &Entry| entry.channel == channel && entry.id <= last && entry.is_waiting();
+        let mut entries = self.entries.subscribe();
+        tokio::time::timeout(SESSION_WAIT, entries.wait_for(|entries| !entries.iter().any(waits)))
+            .await
+            .is_ok()
     }
 
     pub(crate) fn has_unsent(&self) -> bool {

@@ -76,3 +76,6 @@ pub const POLL_RESPONSE_MAX: usize = POLL_FRAMES_MAX * (FRAME_MAX + 8) + 1024 * 
 
 const _: () = assert!(MESSAGE_MAX < OUTGOING_MAX);
 const _: () = assert!(OPEN_KEPT_FOR_SENDS < OPEN_MAX);
+
+/// The longest wait of a send that was refused with RATE_LIMITED. Slow mode may be turned off meanwhile (SPEC W-SET-7).
+pub const SEND_PAUSE_MAX_MS: u32 = 15_000;

@@ -121,6 +121,10 @@ export const SENDS_MAX = 1000;
 export const OUTCOMES_MAX = 100;
 /** How often a send gets a higher id because another program has passed it. */
 export const RENUMBERED_MAX = 8;
+/** The longest wait of a send after RATE_LIMITED. Slow mode may be turned off meanwhile (W-SET-7). */
+export const SEND_PAUSE_MS_MAX = 15_000;
+/** How long a change of members waits for earlier messages. */
+export const EARLIER_SENDS_MS = 10_000;
 /** The pause after a store has refused a write that a send must wait for. */
 export const SAVE_AGAIN_MS = 1000;
 

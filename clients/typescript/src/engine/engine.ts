@@ -8,6 +8,7 @@ import type { ChannelInfo, ConnectionState, ConnectOptions, Member, SendOutcome,
 import { steadyNow } from "../base/clock.js";
 import { closed, type Failure, failure, MISCONFIGURED, thrown } from "../base/errors.js";
 import {
+  EARLIER_SENDS_MS,
   EVENTS_MAX,
   FOREGROUND,
   MARK_POLL_MS,
@@ -32,6 +33,7 @@ import { FirstScreen } from "./first-screen.js";
 import { Labels } from "./labels.js";
 import { type ListQuery, Loader } from "./loader.js";
 import { countLoaded, countThrough, Marks, markOf, updateMark } from "./marks.js";
+import { isOpen } from "./outbox.js";
 import { Rows } from "./rows.js";
 import { Sender } from "./sender.js";
 import type { Backend, Emit, Records, Row } from "./store.js";
@@ -189,13 +191,27 @@ export class Engine implements Session, Backend {
   }
 
   async join(channel: string, user = NIL): Promise<string> {
+    // With a hidden history, the new member would read them.
+    if (user !== NIL && !(await this.#sent(channel))) throw thrown(failure("busy", "earlier messages are unsent"));
     const answer = await this.ask("JOIN", { channel, user });
     return user === NIL ? this.entered(answer) : channel;
   }
 
   async leave(channel: string, user = NIL): Promise<void> {
+    const isSelf = user === NIL || user === this.meta.user;
+    if (isSelf) await this.#sent(channel);
     await this.ask("LEAVE", { channel, user });
-    if (user === NIL || user === this.meta.user) this.remove(this.channel(channel));
+    if (isSelf) this.remove(this.channel(channel));
+  }
+
+  /** Waits for the answers to the open sends of a channel. Returns false if they take too long. */
+  async #sent(id: string): Promise<boolean> {
+    const open = this.channel(id).outbox.sends.filter(isOpen);
+    for (const end = steadyNow() + EARLIER_SENDS_MS; open.some(isOpen) && !this.ending; ) {
+      if (steadyNow() > end) return false;
+      await new Promise((resolve) => setTimeout(resolve, MARK_POLL_MS));
+    }
+    return true;
   }
 
   members(id: string): Promise<readonly Member[]> {

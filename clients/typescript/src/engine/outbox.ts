@@ -9,9 +9,10 @@
 import type { PendingMessage } from "../api.js";
 import { steadyNow } from "../base/clock.js";
 import type { Failure } from "../base/errors.js";
+import { SEND_PAUSE_MS_MAX } from "../base/limits.js";
 import { backoff } from "../connection/requests.js";
 import { decodeText } from "../wire/bytes.js";
-import { isOutcomeOpen } from "../wire/codes.js";
+import { Code, isOutcomeOpen } from "../wire/codes.js";
 import type { Attributes, Fields } from "../wire/frames.js";
 import { Attribute } from "../wire/values.js";
 import { isThreadOnly, numberIn } from "./changes.js";
@@ -103,6 +104,7 @@ export class Outbox {
     send.state = "ready";
     send.tried ||= isOutcomeOpen(code);
     const now = steadyNow();
+    if (code === Code.RATE_LIMITED) retryAfterMs = Math.min(retryAfterMs, SEND_PAUSE_MS_MAX);
     // Refusals during a pause belong to the same burst and do not extend it.
     if (now >= this.#pausedUntil) this.#pausedUntil = now + backoff(this.#refusals++, retryAfterMs);
   }

@@ -17,6 +17,7 @@ use super::Client;
 use crate::codec::{Closed, CodecError};
 use crate::event::{ClientEvent, RequestError};
 use crate::feed::{Received, Standing};
+use crate::limits::SEND_PAUSE_MAX_MS;
 use crate::requests::Owner;
 
 impl Client {
@@ -147,7 +148,8 @@ impl Client {
 
     fn send_refused(&mut self, now: Instant, channel: ChannelId, id: ClientMsgId, error: &ErrorFrame<'_>) {
         if error.rule != ClientRule::GiveUp {
-            let delay = self.retry_delay(error.retry_after_ms);
+            let most = if error.code == Code::RATE_LIMITED { SEND_PAUSE_MAX_MS } else { u32::MAX };
+            let delay = self.retry_delay(error.retry_after_ms.min(most));
             let refused =
                 self.channels.with_outbox(channel, |outbox| outbox.refused(id, error.code, now, delay));
             if refused == Some(true) {
