@@ -384,7 +384,7 @@ test("two programs that choose the same id do not take each other's message for 
   context.after(() => Promise.all(clients.map((client) => client.close())));
   const chats = clients.map((client) => client.channel(id));
   for (const chat of chats) chat.events.subscribe(() => {});
-  await until(() => chats.every((chat) => !chat.events.snapshot.isLoading));
+  await until(() => chats.every((chat) => !chat.events.snapshot.loading));
   context.mock.timers.reset();
   const outcomes = await Promise.all(chats.map((chat, number) => chat.send(`${number}`)));
   const seqs = outcomes.map((outcome) => outcome.outcome === "stored" && outcome.seq);
