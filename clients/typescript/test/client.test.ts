@@ -551,6 +551,21 @@ test("a chat that is marked as unread right after it was read stays marked (W-FL
   assert.equal(direct.flags.get(userOf("alice")), 4);
 });
 
+test("a read mark that waits for its second is sent before the end", async () => {
+  const server = new FakeServer();
+  const direct = server.direct("alice", "bob");
+  for (const text of ["one", "two"]) server.say(direct, "bob", text);
+  const client = start(server);
+  const chat = client.channel(direct.id);
+  chat.events.subscribe(() => {});
+  await until(() => chat.events.snapshot.events.length === 4);
+  chat.markRead(3);
+  await until(() => direct.read.get(userOf("alice")) === 3);
+  chat.markRead(4);
+  await client.close();
+  await until(() => direct.read.get(userOf("alice")) === 4);
+});
+
 test("a muted channel is muted on all devices (W-FLAG-2)", async () => {
   const server = new FakeServer();
   const direct = server.direct("alice", "bob");

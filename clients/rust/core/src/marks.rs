@@ -64,6 +64,12 @@ impl Marks {
         Some((channel, pending.mark))
     }
 
+    /// Makes the marks due that only wait for their pace.
+    pub(crate) fn hurry(&mut self, now: Instant) {
+        let all = self.by_channel.get_mut().into_iter().flat_map(BTreeMap::values_mut);
+        all.filter(|pending| pending.tries == 0).for_each(|pending| pending.due = now);
+    }
+
     /// Handles an inbox entry, which may confirm a mark.
     pub(crate) fn confirm(&mut self, entry: &SyncEntry) {
         let Some(by_channel) = self.by_channel.get_mut() else { return };

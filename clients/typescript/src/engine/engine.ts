@@ -11,6 +11,7 @@ import {
   EARLIER_SENDS_MS,
   EVENTS_MAX,
   FOREGROUND,
+  MARK_NEXT_MS,
   MARK_POLL_MS,
   MARK_REPEAT_MS,
   PAGE,
@@ -166,6 +167,9 @@ export class Engine implements Session, Backend {
     this.#activity.close();
     this.#firstScreen.close();
     this.#labels?.close();
+    // A mark may be waiting for its second, or be in a call that has not had its turn.
+    await Promise.resolve();
+    if (this.connection.welcome) this.#marks.transmit(steadyNow() + MARK_NEXT_MS, this.connection, 0);
     this.connection.close();
     clearTimeout(this.#syncTimer);
     await this.store?.close(ownsStore);

@@ -207,6 +207,11 @@ impl Client {
 
     /// Sends CLOSE and disconnects, either to move to another server or to end the client.
     pub(super) fn leave(&mut self, now: Instant, reason: Reason) {
+        if self.is_open() {
+            // The next session may be days away, and the other devices would show the chat as unread until then.
+            self.marks.hurry(now);
+            self.work_marks(now);
+        }
         if let Some(codec) = self.codec.as_mut().filter(|codec| codec.is_ready()) {
             let code = if reason == Reason::GoAway { Code::GOING_AWAY } else { Code::NORMAL };
             let close = Close { code, rule: code.rule(), retry_after_ms: 0, reason: "" };

@@ -104,7 +104,7 @@ impl Client {
         self.transmit(&Frame::Request(request, Op::Sync(Sync { after, epoch, limit, newest: false })));
     }
 
-    fn work_marks(&mut self, now: Instant) {
+    pub(super) fn work_marks(&mut self, now: Instant) {
         while self.has_room() {
             let Some((channel, mark)) = self.marks.transmit(now) else { break };
             self.transmit(&Frame::Read(Read { channel, mark, is_arrival: false }));

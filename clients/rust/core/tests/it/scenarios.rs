@@ -727,6 +727,20 @@ fn read_marks_of_a_second_share_a_frame() {
 }
 
 #[test]
+fn a_read_mark_that_waits_for_its_second_is_sent_before_a_pause_or_the_end() {
+    for end in [throng_client_core::Client::pause, throng_client_core::Client::close] {
+        let mut world = connected(STREAM, 53);
+        (0..2).for_each(|_| world.server.append(channel(1), "x"));
+        world.run_for(SECOND);
+        (1..=2).for_each(|seq| mark_read(&mut world, 1, seq));
+        end(&mut world.client, world.now);
+        world.drain();
+        world.run_for(SECOND);
+        assert_eq!(world.server.marks[&channel(1)].seq, Seq(2));
+    }
+}
+
+#[test]
 fn read_marks_survive_a_restart_and_a_lost_connection() {
     let mut world = World::new(STREAM, 52);
     world.reachable = false;
