@@ -36,6 +36,8 @@ class _SourceInLoop(TokenSource):
         self._loop = asyncio.get_running_loop()
 
     async def token(self, device):
+        if self._loop.is_closed():  # the program has one `asyncio.run` for each call
+            return await self._source.token(device)
         return await asyncio.wrap_future(asyncio.run_coroutine_threadsafe(self._source.token(device), self._loop))
 
 

@@ -322,6 +322,9 @@ impl Client {
     /// If a token source has no token for the logout, the data is deleted, and this fails with `Invalid`.
     #[uniffi::method(default(force = false))]
     pub async fn log_out(&self, force: bool) -> Result<()> {
+        if self.0.outbox.has_unsent() {
+            let _ = self.return_to_foreground().await; // it is their last chance
+        }
         let handle = Arc::clone(&self.0);
         runtime::run(async move {
             let session = &handle.session;

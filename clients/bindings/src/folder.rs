@@ -1,7 +1,7 @@
 //! The files of one login.
 //!
 //! ```text
-//!   throng/app.db      the login, the outbox, and what screens have last shown, as JSON
+//!   throng/app.db      the login, the outbox, read marks, and what screens have last shown, as JSON
 //!   throng/store.db    the counter of message ids, the send in progress, and the gateways
 //!   throng/keys.db     the keys and the plaintext of encrypted chats
 //!   throng/outbox/ID/  copies of the files of an unsent message

@@ -17,7 +17,7 @@ type Turn = tokio::sync::Mutex<()>;
 pub(crate) struct Handle {
     pub(crate) session: Arc<Session>,
     pub(crate) outbox: Arc<Outbox>,
-    pub(crate) feeds: Feeds,
+    pub(crate) feeds: Arc<Feeds>,
     /// The files that are being downloaded, by their ids.
     downloads: Mutex<HashMap<String, Weak<Turn>>>,
 }
@@ -36,9 +36,10 @@ impl Handle {
         source: Option<Arc<dyn TokenSource>>,
     ) -> Result<Arc<Self>> {
         let session = Session::open(options, folder, login, source).await?;
-        session.spawn(crate::feed::drop_outdated_copies(Arc::clone(&session)))?;
+        let feeds = Arc::<Feeds>::default();
+        session.spawn(crate::feed::review_copies(Arc::clone(&session), Arc::clone(&feeds)))?;
         let outbox = Outbox::open(&session).inspect_err(|error| session.end(error.clone()))?;
-        Ok(Arc::new(Self { session, outbox, feeds: Feeds::default(), downloads: Mutex::default() }))
+        Ok(Arc::new(Self { session, outbox, feeds, downloads: Mutex::default() }))
     }
 
     /// Returns the lock for downloads of a file. Without it, two downloads into one folder would write to the same partial file.

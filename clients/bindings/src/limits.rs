@@ -55,6 +55,9 @@ pub(crate) const INBOX_CHANGES_MAX: usize = 256;
 /// Characters of a message that a row of the list shows.
 pub(crate) const PREVIEW_CHARS: usize = 200;
 
+/// Events among which a row of the list looks for the newest message.
+pub(crate) const PREVIEW_EVENTS: u16 = 10;
+
 /// After this time, the names of senders are loaded again.
 pub(crate) const NAMES_LIFE: Duration = Duration::from_secs(300);
 

@@ -3,15 +3,17 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
+use futures_util::future::try_join_all;
 use serde::{Deserialize, Serialize};
-use throng_wire::frame::SyncEntry;
-use throng_wire::{ChannelId, ChannelSettings, Seq};
+use throng_client::{Cursor, Error};
+use throng_wire::frame::{Freshness, SyncEntry};
+use throng_wire::{ChannelId, ChannelSettings, ContentState, EventKind, Seq};
 use tokio::sync::{Mutex, Notify, watch};
 use tokio::time::{Instant, sleep_until};
 
 use crate::error::{Result, ThrongError, id};
 use crate::handle::Handle;
-use crate::limits::{INBOX_LAG, LIST_REFRESH, LIST_ROWS_MAX, PAGES_AT_ONCE, PREVIEW_CHARS};
+use crate::limits::{INBOX_LAG, LIST_REFRESH, LIST_ROWS_MAX, PAGES_AT_ONCE, PREVIEW_CHARS, PREVIEW_EVENTS};
 use crate::people::Person;
 use crate::runtime::{Task, lock};
 use crate::session::Session;
@@ -28,7 +30,7 @@ pub struct ChatRow {
     /// The other user of a direct chat. In an encrypted chat, it is missing until the keys have confirmed who that is.
     pub peer: Option<Person>,
     pub is_encrypted: bool,
-    /// The beginning of the newest message. It may be empty if other events have followed it, or if it cannot be read yet.
+    /// The beginning of the newest message. It may be empty if many other events have followed it, or if it cannot be read yet.
     pub preview: String,
     /// When the newest event was stored, in Unix milliseconds.
     pub time_ms: u64,
@@ -98,6 +100,7 @@ impl ChatList {
             is_loaded: false,
             saved,
             named: Default::default(),
+            previews: Default::default(),
         };
         let _task = session.spawn_owned(loader.run(Arc::clone(&more)))?;
         Ok(Arc::new(Self { states: states.into(), more, _task, _handle: handle }))
@@ -156,7 +159,12 @@ struct Loader {
     saved: Vec<ChatRow>,
     /// The newest event of each request at the time when its name was loaded.
     named: std::sync::Mutex<HashMap<String, u64>>,
+    /// The previews that have taken a request, each with the newest event of its chat at that time.
+    previews: std::sync::Mutex<HashMap<ChannelId, (Seq, Option<Preview>)>>,
 }
+
+/// The number and the text of a message.
+type Preview = (Seq, String);
 
 impl Loader {
     async fn run(mut self, more: Arc<Notify>) -> Result<()> {
@@ -218,7 +226,10 @@ impl Loader {
             rows.extend(older);
             self.next = next;
         } else {
-            self.save(|rows| rows.clone_from(&page));
+            self.save(|rows| {
+                rows.clone_from(&page);
+                newest_first(rows);
+            });
             // If the page ends with a chat that has moved, more such chats may follow it.
             let joins = page.last().is_some_and(|last| {
                 rows.iter().any(|row| (&row.id, row.time_ms) == (&last.id, last.time_ms))
@@ -229,6 +240,7 @@ impl Loader {
             rows.retain(|known| page.iter().all(|row| row.id != known.id));
             rows.splice(..0, page);
         }
+        newest_first(&mut rows);
         self.is_loaded = true;
         self.next.take_if(|_| rows.len() >= LIST_ROWS_MAX);
         rows.truncate(LIST_ROWS_MAX);
@@ -245,17 +257,13 @@ impl Loader {
             let cursor = rows.next.map(|cursor| format!("?cursor={cursor}")).unwrap_or_default();
             let Page { channels, people, next } = self.session.get(&format!("/v1/inbox{cursor}")).await?;
             rows.next = next;
-            for item in channels {
-                match item.has_left {
-                    true => rows.left.push(item.id),
-                    false => rows.page.push(self.row(item, &people).await?),
-                }
-            }
+            let (left, present): (Vec<_>, Vec<_>) = channels.into_iter().partition(|item| item.has_left);
+            rows.left.extend(left.into_iter().map(|item| item.id));
+            rows.page = try_join_all(present.into_iter().map(|item| self.row(item, &people))).await?;
             if !rows.page.is_empty() || rows.next.is_none() {
                 break;
             }
         }
-        rows.page.sort_by_key(|row| std::cmp::Reverse(row.time_ms)); // the inbox has the order in which shards have reported
         Ok(rows)
     }
 
@@ -287,14 +295,12 @@ impl Loader {
 
     async fn row(&self, mut item: Item, people: &[Person]) -> Result<ChatRow> {
         let channel: ChannelId = id(&item.id)?;
-        let mut events = item.events.iter().chain(&item.newest);
-        let message =
-            events.rfind(|event| event.kind == "message" && event.state.as_deref() != Some("erased"));
-        let mut preview = message.and_then(|message| message.text.clone()).unwrap_or_default();
+        let message = self.newest_message(channel, &item).await;
+        let mut preview = message.as_ref().map(|(_, text)| text.clone()).unwrap_or_default();
         if channel.is_encrypted() {
             // The peer and the text of an encrypted chat come from the keys, because the server is not trusted.
             (item.peer, preview) =
-                self.decrypted(channel, message.map(|it| Seq(it.seq))).await.unwrap_or_default();
+                self.decrypted(channel, message.map(|(seq, _)| seq)).await.unwrap_or_default();
         }
         let peer = item.peer.map(|peer| self.session.person(&peer, people));
         let name = item.name.filter(|_| !channel.is_direct());
@@ -311,6 +317,41 @@ impl Loader {
         })
     }
 
+    /// The number and the text of a chat's newest message. If other events follow it, that takes a request for each new head.
+    async fn newest_message(&self, channel: ChannelId, item: &Item) -> Option<Preview> {
+        let mut events = item.events.iter().chain(&item.newest);
+        let is_message = |event: &&Event| event.kind == "message" && event.state.as_deref() != Some("erased");
+        if let Some(message) = events.rfind(is_message) {
+            return Some((Seq(message.seq), message.text.clone().unwrap_or_default()));
+        }
+        let head = Seq(item.newest.as_ref().filter(|_| item.events.is_empty())?.seq);
+        if let Some((_, known)) = lock(&self.previews).get(&channel).filter(|(of, _)| *of == head) {
+            return known.clone();
+        }
+        let fetch = |after| {
+            self.session.client.fetch_current(
+                channel,
+                Cursor::after(Seq(after)),
+                PREVIEW_EVENTS,
+                Freshness::AtLeast(head),
+            )
+        };
+        let page = match fetch(head.0.saturating_sub(PREVIEW_EVENTS.into())).await {
+            Err(Error::Reset { floor, .. }) => fetch(floor.0.saturating_sub(1)).await.ok()?,
+            page => page.ok()?,
+        };
+        let is_erased = |seq| page.changes.iter().any(|it| it.seq == seq && it.state == ContentState::Erased);
+        let message = page.events.iter().rfind(|it| it.kind == EventKind::MESSAGE && !is_erased(it.seq));
+        let preview = message
+            .map(|it| (it.seq, String::from_utf8_lossy(&it.body).chars().take(PREVIEW_CHARS).collect()));
+        let mut previews = lock(&self.previews);
+        if previews.len() >= LIST_ROWS_MAX {
+            previews.clear();
+        }
+        previews.insert(channel, (head, preview.clone()));
+        preview
+    }
+
     /// The other user of an encrypted chat, and the beginning of a message if the device has decrypted it.
     async fn decrypted(&self, channel: ChannelId, seq: Option<Seq>) -> Result<(Option<String>, String)> {
         let encryption = self.session.encryption().await?;
@@ -323,6 +364,11 @@ impl Loader {
         let body = device.message(channel, seq)?.map(|message| message.content.body).unwrap_or_default();
         Ok((peer, String::from_utf8_lossy(&body).into()))
     }
+}
+
+/// The inbox has the order in which shards have reported, and a read mark also moves a chat.
+fn newest_first(rows: &mut [ChatRow]) {
+    rows.sort_by_key(|row| std::cmp::Reverse(row.time_ms));
 }
 
 /// Updates the counts of a row immediately, even if it is beyond the first page. Returns whether anything has changed.

@@ -323,6 +323,18 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
         await tokens.asked(tokens.calls + 1)
         await client.log_out(force=True)
 
+    def test_a_token_source_outlasts_the_event_loop_of_connect(self):
+        tokens = Tokens("script", seconds=4)
+        client = asyncio.run(throng.connect(self.options(), "script", tokens))
+        asyncio.run(tokens.asked(2))
+        asyncio.run(client.shut_down())
+
+    async def test_a_logout_in_the_background_sends_what_is_unsent(self):
+        ada, ben = await self.person(), await self.person()
+        chat = await ada.open_direct(ben.user())
+        await ada.go_to_background(), await chat.send("bye"), await ada.log_out()
+        await shown(ben.chat(chat.id()), "bye")
+
     async def test_two_copies_of_a_folder_lose_no_message(self):
         options, copy = self.options(), self.options()
         first = await throng.connect(options, "twin", Tokens("twin"))
@@ -376,10 +388,20 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
         theirs = ben.chat(chat.id())
         timeline = await theirs.timeline()
         await until(timeline, lambda state: not state.is_loading)
+        chats = await ben.chats()
+        await ada.request("DELETE", f"/v1/channels/{chat.id()}/members/{ben.user()}")
+        await until(timeline, lambda state: state.error)
+        await chat.add(ben.user()), await chat.send("added")
+        await until(timeline, lambda state: "added" in texts(state))
         await theirs.leave()
         await until(timeline, lambda state: state.error)
-        await chat.add(ben.user()), await theirs.answer_request(True), await chat.send("back")
+        await chat.add(ben.user()), await until(chats, lambda state: state.requests)
+        await theirs.answer_request(True), await chat.send("back")
         await until(timeline, lambda state: "back" in texts(state))
+        await until(chats, lambda state: state.rows and state.rows[0].preview == "back")
+        await asyncio.sleep(4)  # the list has settled
+        await ada.request("DELETE", f"/v1/channels/{chat.id()}")
+        await until(chats, lambda state: not state.rows)
 
     async def test_the_folder_is_free_when_the_status_says_that_the_login_has_ended(self):
         options = self.options()
@@ -483,20 +505,62 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
         await until(await ada.chats(), lambda state: not state.is_loading and state.rows[0].unread == 0)
         await ada.shut_down()
 
-    async def test_a_deleted_encrypted_message_or_group_leaves_the_folder_while_no_screen_shows_it(self):
+    async def test_the_last_read_mark_reaches_the_server_however_the_app_ends(self):
+        ada = await self.person()
+        for end in ("go_to_background", "shut_down", "kill"):
+            options = self.options()
+            ben = await self.person(options)
+            chat = await ada.open_direct(ben.user())
+            timeline = await ben.chat(chat.id()).timeline()
+            await chat.send("seen")
+            await until(await ben.chats(), lambda state: state.rows and state.rows[0].unread == 1)
+            await timeline.mark_read()
+            other = await throng.log_in(self.options(), ben.name, PASSWORD)
+            for text in ("first", "second"):
+                await chat.send(text)
+                await until(timeline, lambda state: text in texts(state))
+                await timeline.mark_read()  # the second one waits for a second
+            if end == "kill":
+                self.assertIn(b'["%s",' % chat.id().encode(), Path(options.folder, "throng/app.db").read_bytes())
+            else:
+                await getattr(ben, end)()
+            await until(await other.chats(), lambda state: [(row.preview, row.unread) for row in state.rows] == [("second", 0)])
+            await other.shut_down()
+
+    async def test_a_row_keeps_its_preview_after_a_change_and_a_long_list_its_rows(self):
+        ada = await self.person(self.options(Node(self, THRONG_LIMITS__PER_PERSON="false").url))
+        groups = [await ada.create_group(str(number), []) for number in range(120)]
+        chat = groups[-1]
+        await chat.send("typo")
+        await chat.edit((await shown(chat, "typo")).seq, "fixed")
+        await shown(chat, "fixed")
+        for group in groups[-11:-1]:
+            await group.send("newer")
+        has_previews = lambda state: not state.is_loading and [row.preview for row in state.rows[:11]] == ["newer"] * 10 + ["fixed"]
+        await until(await ada.chats(), has_previews)
+        chats = await ada.chats()
+        await until(chats, has_previews)
+        chats.load_more()
+        await until(chats, lambda state: len(state.rows) >= 100)
+        oldest = await groups[0].timeline()
+        await until(oldest, lambda state: not state.is_loading)
+        await oldest.mark_read(), await asyncio.sleep(1), await chat.send("last")
+        self.assertGreaterEqual(len((await until(chats, lambda state: state.rows[0].preview == "last")).rows), 100)
+
+    async def test_a_deleted_message_or_group_leaves_the_folder_while_no_screen_shows_it(self):
         options = self.options()
         ada, ben = await self.person(), await self.person(options)
         await ada.set_up_encryption(), await ben.set_up_encryption()
         has = lambda text: text.encode() in Path(options.folder, "throng/app.db").read_bytes()
-        for text, deletes_group in [("first secret", False), ("second secret", True)]:
-            chat = await ada.create_group("Secret", [ben.user()], True)
-            await chat.send(text)
+        for text, encrypted, deletes_group in [("first secret", True, False), ("second secret", True, True), ("plain", False, False)]:
+            chat = await ada.create_group("Secret", [ben.user()], encrypted)
+            await chat.send(f"kept {encrypted}"), await chat.send(text)
             seq = (await shown(ben.chat(chat.id()), text)).seq
             async with asyncio.timeout(60):
                 while not has(text):
                     await asyncio.sleep(0.1)
                 await (ada.request("DELETE", f"/v1/channels/{chat.id()}") if deletes_group else chat.delete(seq))
-                while has(text):
+                while has(text) or not (deletes_group or has(f"kept {encrypted}")):
                     await asyncio.sleep(0.1)
 
     async def test_a_logout_of_a_backends_user_ends_the_last_token(self):

@@ -68,6 +68,12 @@ impl Feeds {
         feeds.insert(channel, Arc::downgrade(&feed));
         Ok(feed)
     }
+
+    /// Whether a feed follows the chat, and so keeps its copy up to date.
+    fn is_current(&self, channel: ChannelId) -> bool {
+        let feed = lock(&self.0).get(&channel).and_then(Weak::upgrade);
+        feed.is_some_and(|feed| feed.loaded.borrow().error.is_none())
+    }
 }
 
 /// The copy of a chat's newest messages, for a start without a network.
@@ -86,23 +92,30 @@ impl Saved {
     }
 }
 
-/// Deletes the copies that may show what was deleted: those of chats that the user has left, and those of encrypted chats that
-/// have had other events than new messages. A copy changes otherwise only while its timeline is open.
-pub(crate) async fn drop_outdated_copies(session: Arc<Session>) -> Result<()> {
+/// Replaces the copies that may show what was deleted: those of chats that have had other events than new messages. The copy of a
+/// chat that the user has left is deleted. A copy changes otherwise only while its timeline is open.
+pub(crate) async fn review_copies(session: Arc<Session>, feeds: Arc<Feeds>) -> Result<()> {
     let mut changes = session.inbox.subscribe();
     let mut cursor = UserSeq(0);
     loop {
         let review = async {
+            let mut outdated = Vec::new();
             loop {
                 let page = session.client.sync(core::mem::take(&mut cursor)).await?;
-                for entry in page.entries.iter().filter(|entry| is_outdated(&session, entry)) {
+                for entry in page.entries.iter().filter(|entry| is_outdated(&session, &feeds, entry)) {
                     session.folder.delete(&key(entry.channel))?;
+                    outdated.extend((!entry.has_left).then_some(entry.channel));
                 }
                 cursor = page.cursor;
                 if !page.more {
-                    return Ok(());
+                    break;
                 }
             }
+            for channel in outdated.into_iter().rev() {
+                // The window saves its messages when it is dropped. After a failure, the chat has no copy until it is opened.
+                let _ = Window::read(&session, channel, &Arc::default()).await;
+            }
+            Ok(())
         };
         if session.attempt(review, drop).await.is_some() {
             let _ = changes.recv().await;
@@ -112,12 +125,12 @@ pub(crate) async fn drop_outdated_copies(session: Arc<Session>) -> Result<()> {
     }
 }
 
-fn is_outdated(session: &Session, entry: &SyncEntry) -> bool {
+fn is_outdated(session: &Session, feeds: &Feeds, entry: &SyncEntry) -> bool {
     let has_changes = |saved: Saved| {
         entry.head.0 > saved.seq && Some(entry.head.0 - saved.seq) != entry.messages.checked_sub(saved.count)
     };
-    let saved = (entry.has_left || entry.channel.is_encrypted()).then(|| Saved::of(session, entry.channel));
-    saved.flatten().is_some_and(|saved| entry.has_left || has_changes(saved))
+    Saved::of(session, entry.channel)
+        .is_some_and(|saved| entry.has_left || (has_changes(saved) && !feeds.is_current(entry.channel)))
 }
 
 /// The key of a chat's newest messages in the folder.
@@ -148,8 +161,10 @@ async fn follow(
         else {
             continue;
         };
-        if let Err(error) = window.follow(events, &older).await {
-            drop(window); // it saves its messages, which the error may delete
+        let followed = window.follow(events, &older).await;
+        drop(window); // it saves its messages, which an error may delete
+        let _ = session.inbox.send(None); // the chat may be gone, which the inbox has not reported
+        if let Err(error) = followed {
             session.attempt(async { Err::<(), _>(error) }, failed).await;
         }
     }
@@ -187,6 +202,16 @@ impl Window {
         channel: ChannelId,
         shown: &Arc<watch::Sender<Loaded>>,
     ) -> Result<(Self, Subscription)> {
+        let (window, head) = Self::read(session, channel, shown).await?;
+        Ok((window, session.client.subscribe(channel, Start::After(Cursor::after(head))).await?))
+    }
+
+    /// Loads and shows the newest messages. Also returns the event through which they reach.
+    async fn read(
+        session: &Arc<Session>,
+        channel: ChannelId,
+        shown: &Arc<watch::Sender<Loaded>>,
+    ) -> Result<(Self, Seq)> {
         let head = session.head(channel).await?;
         let mut window = Self {
             session: Arc::clone(session),
@@ -204,7 +229,7 @@ impl Window {
         };
         window.load_older().await?;
         window.show();
-        Ok((window, session.client.subscribe(channel, Start::After(Cursor::after(head))).await?))
+        Ok((window, head))
     }
 
     /// Returns when the history has to be loaded again.
@@ -216,6 +241,8 @@ impl Window {
                     // Events that have already arrived are shown together, as one new state.
                     for taken in 1.. {
                         match next {
+                            // The user may be back already, so the server has to say whether the chat is gone.
+                            Some(SubscriptionEvent::Event { event, .. }) if self.ends_membership(&event) => return Ok(()),
                             Some(SubscriptionEvent::Event { event, messages, state }) => self.receive(event, messages, state).await?,
                             Some(SubscriptionEvent::Ended(code, detail)) => {
                                 self.show();
@@ -333,10 +360,14 @@ impl Window {
         }
     }
 
+    /// Whether an event removes the user, or deletes the group (SPEC W-CH-10).
+    fn ends_membership(&self, event: &Event) -> bool {
+        let is_user = |it: Membership| it.user == self.session.user;
+        event.kind == EventKind::CLOSED
+            || (event.kind == EventKind::LEFT && Membership::decode(&event.body).is_some_and(is_user))
+    }
+
     async fn receive(&mut self, event: Event, messages: u64, state: ContentState) -> Result<()> {
-        if event.kind == EventKind::CLOSED {
-            return Err(throng_wire::Cause::NotMember.into()); // SPEC W-CH-10
-        }
         let change = EventChange { state, ..EventChange::default() };
         self.add(event.clone(), Some(&change), event.seq).await?;
         match event.attributes.as_ref().target() {

@@ -1,6 +1,7 @@
 //! The state that all objects of one login share, and the tasks that begin and end it.
 
 mod login;
+mod marks;
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
@@ -8,7 +9,7 @@ use std::sync::{Arc, Mutex};
 use throng_client::encryption::{Encryption, FileVault};
 use throng_client::files::Files;
 use throng_client::{CacheLimits, Client, ClientEvent, Notices, Reason, Store};
-use throng_wire::frame::{Fetch, Freshness, Mark, SyncEntry};
+use throng_wire::frame::{Fetch, Freshness, SyncEntry};
 use throng_wire::{ChannelId, Event, EventKind, Seq, UserId};
 use tokio::sync::{broadcast, watch};
 use tokio::task::JoinSet;
@@ -21,9 +22,6 @@ use crate::folder::Folder;
 use crate::limits::{INBOX_CHANGES_MAX, RETRY_AFTER, SESSION_WAIT};
 use crate::options::Options;
 use crate::runtime::{Task, lock, without_panic};
-
-/// The beginning of the keys of read marks in the folder.
-const MARKS: &str = "read/";
 
 /// The state of a client's connection. Messages can be written in every state except `Ended`.
 #[derive(Clone, Debug, PartialEq, uniffi::Enum)]
@@ -62,6 +60,8 @@ pub(crate) struct Session {
     /// A changed row of the inbox, or `None` if some chat has new events.
     pub(crate) inbox: broadcast::Sender<Option<SyncEntry>>,
     pub(crate) is_in_background: AtomicBool,
+    /// The copy in the folder, locked while it is written.
+    marks: tokio::sync::Mutex<marks::Marks>,
     /// `None` once the session has ended.
     tasks: Mutex<Option<JoinSet<()>>>,
     /// The outcome of closing the files.
@@ -110,38 +110,19 @@ impl Session {
             occasions: watch::Sender::new(()),
             inbox: broadcast::Sender::new(INBOX_CHANGES_MAX),
             is_in_background: AtomicBool::new(false),
+            marks: Default::default(),
             tasks: Mutex::new(Some(JoinSet::new())),
             closed: watch::Sender::new(None),
         });
         session.supply_tokens(token);
         tokio::spawn(Arc::clone(&session).close_at_end());
+        session.load_marks().await.inspect_err(|error| session.end(error.clone()))?;
         session.spawn(Arc::clone(&session).follow(notices))?;
-        session.spawn(Arc::clone(&session).repeat_marks())?;
         if has_moved {
             let moved = Arc::clone(&session);
             session.spawn(async move { moved.confirm_url().await })?;
         }
         Ok(session)
-    }
-
-    /// Marks a chat as read. The client keeps the mark only in memory, so without a connection it also goes into the folder.
-    pub(crate) async fn mark_read(&self, channel: ChannelId, mark: Mark) -> Result<()> {
-        if !self.is_online() {
-            self.folder
-                .put(&format!("{MARKS}{channel}"), &(channel.to_string(), mark.seq.0, mark.messages))?;
-        }
-        Ok(self.client.mark_read(channel, mark).await?)
-    }
-
-    /// Sends the marks that an earlier run has made without a connection. Marks never fall, so a repetition is harmless.
-    async fn repeat_marks(self: Arc<Self>) -> Result<()> {
-        self.online().await;
-        for (channel, seq, messages) in self.folder.all::<(String, u64, u64)>(MARKS)? {
-            if self.client.mark_read(id(&channel)?, Mark { seq: Seq(seq), messages }).await.is_ok() {
-                self.folder.delete(&format!("{MARKS}{channel}"))?;
-            }
-        }
-        Ok(())
     }
 
     fn supply_tokens(self: &Arc<Self>, first: String) {
@@ -208,7 +189,10 @@ impl Session {
                     });
                 }
                 Ok(ClientEvent::Closed { reason }) => return Err(ThrongError::unavailable(reason)),
-                Ok(ClientEvent::Inbox(entry)) => _ = self.inbox.send(Some(entry)),
+                Ok(ClientEvent::Inbox(entry)) => {
+                    let _ = self.inbox.send(Some(entry));
+                    let _ = self.review_marks().await; // a mark that stays is only repeated
+                }
                 Ok(ClientEvent::Moved { .. } | ClientEvent::InboxReset { .. }) => _ = self.inbox.send(None),
                 Ok(_) => {}
             }
