@@ -78,7 +78,9 @@ fn what_scripts_post_arrives_and_mentions_those_whom_the_group_allows() {
     for (body, text) in [
         ("{\"text\": \"two\n\tlines\"}", "two\n\tlines"),
         ("payload=%7B%22text%22:%22a%0Ab%22%7D", "a\nb"),
+        ("payload=%7B%22text%22:%22Gr%FC%DFe+%2B%22%7D", "Grüße +"),
         (r#"payload={"text": "tests & docs"}"#, "tests & docs"),
+        (r#"payload={"text": "C++ at 90%25"}"#, "C++ at 90%25"),
         (form, "a form"),
         (r#"{"text": "half \ud83d"}"#, "half \u{fffd}"),
     ] {

@@ -1,4 +1,4 @@
-//! Bodies of the type `multipart/form-data` (RFC 7578), as `curl -F` and HTML forms send them.
+//! Forms, mainly of the type `multipart/form-data` (RFC 7578), as `curl -F` and HTML forms send them.
 
 use std::borrow::Cow;
 
@@ -39,6 +39,14 @@ pub fn fields(body: &[u8]) -> Option<Vec<Field<'_>>> {
         rest = after.strip_prefix(b"\r\n")?;
     }
     None
+}
+
+/// Returns a field of a body of the type `application/x-www-form-urlencoded`, whose bytes may be in any encoding.
+pub fn encoded_field<'a>(body: &[u8], name: &str) -> Option<Cow<'a, [u8]>> {
+    let mut pairs = body.split(|byte| *byte == b'&');
+    let value = pairs.find_map(|pair| pair.strip_prefix(name.as_bytes())?.strip_prefix(b"="))?;
+    let spaced = Vec::from_iter(value.iter().map(|&byte| if byte == b'+' { b' ' } else { byte }));
+    Some(percent_encoding::percent_decode(&spaced).collect())
 }
 
 /// RFC 7578 §4.7 deprecates transfer encodings, but Ansible sends files in base64.

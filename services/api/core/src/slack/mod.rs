@@ -35,7 +35,8 @@ pub fn render(payload: &Value, names_max: usize) -> Option<Message> {
         payload["fallback"] = Value::Null;
     }
     let quotes = [&payload].into_iter().chain(items(&attachments)).map(attachment);
-    let all = join([main].into_iter().chain(quotes), "\n\n");
+    let card = text(&payload["props"]["card"]); // Mattermost shows it in a side panel
+    let all = join([main].into_iter().chain(quotes).chain([card]), "\n\n");
 
     let mentions = mentions(if has_markup { &own } else { "" }, &all, names_max);
     let mut text = all.replace(MENTION, "");
@@ -57,6 +58,7 @@ fn unwrapped(form: &Value) -> Option<Value> {
 /// Returns a payload that is an object, with lists that were sent as JSON texts or as single items in their usual form, and without reserved characters.
 fn normalised(payload: &Value) -> Option<Value> {
     let mut payload = Value::Object(payload.as_object()?.clone());
+    lower_names(&mut payload);
     for name in ["blocks", "attachments"] {
         if let Some(list) = payload[name].as_str() {
             payload[name] =
@@ -68,6 +70,7 @@ fn normalised(payload: &Value) -> Option<Value> {
     }
     let mut values = vec![&mut payload];
     while let Some(value) = values.pop() {
+        lower_names(value);
         match value {
             Value::String(text) => text.retain(|letter| !is_reserved(letter)),
             Value::Array(items) => values.extend(items),
@@ -81,12 +84,28 @@ fn normalised(payload: &Value) -> Option<Value> {
     Some(payload)
 }
 
+/// Mattermost ignores the case of names, so programs in Go, C# and PowerShell get away with `Text`.
+fn lower_names(value: &mut Value) {
+    const KNOWN: &str = "text blocks attachments pretext fallback color title title_link author_name author_link fields value footer image_url";
+    let Some(fields) = value.as_object_mut() else { return };
+    let other_case = |name: &String| KNOWN.split(' ').find(|it| it != name && it.eq_ignore_ascii_case(name));
+    for (name, known) in
+        Vec::from_iter(fields.keys().filter_map(|name| Some((name.clone(), other_case(name)?))))
+    {
+        if !fields.contains_key(known)
+            && let Some(value) = fields.remove(&name)
+        {
+            fields.insert(known.to_owned(), value);
+        }
+    }
+}
+
 /// An attachment becomes a quote.
 fn attachment(it: &Value) -> String {
     let title = join([bold(&it["title"]), address(&it["title_link"])], "\n");
     let body = join([text(&it["text"]), blocks(it), fields(&it["fields"])], "\n");
     let body = if title.is_empty() { or(body, || text(&it["fallback"])) } else { body };
-    let content = join([title, text(&it["author_name"]), body], "\n");
+    let content = join([title, link(&text(&it["author_name"]), &address(&it["author_link"])), body], "\n");
     let mark = it["color"].as_str().filter(|_| !content.is_empty()).and_then(mark_of).unwrap_or_default();
     let lines = [
         after(mark.to_owned(), " ", content),
@@ -172,10 +191,15 @@ fn block(it: &Value) -> String {
         "date" => or(text(&it["fallback"]), || text(&it["timestamp"])),
         "table" => table(&it["rows"]),
         "text" if it["style"]["code"] == true => format!("`{}`", verbatim(it)),
+        "text" if it["style"]["strike"] == true => struck(&escaped(verbatim(it))),
         "text" | "raw_text" => escaped(verbatim(it)),
         "plain_text" => text(it),
         "markdown" => verbatim(it).to_owned(),
         "rich_text" => join(children(), "\n"),
+        "rich_text_list" if it["style"] == "ordered" => {
+            let first = it["offset"].as_u64().map_or(0, |offset| offset.min(u32::MAX.into())) + 1;
+            join((first..).zip(children()).map(|(number, item)| format!("{number}. {item}")), "\n")
+        }
         "rich_text_list" => join(children().map(|item| format!("- {item}")), "\n"),
         "rich_text_preformatted" => {
             let code =
@@ -217,6 +241,12 @@ fn text(value: &Value) -> String {
 fn bold(value: &Value) -> String {
     let text = text(value);
     if text.is_empty() || text.contains("**") { text } else { format!("**{text}**") }
+}
+
+/// The marks must touch the words.
+fn struck(text: &str) -> String {
+    let words = text.trim();
+    if words.is_empty() { text.to_owned() } else { text.replacen(words, &format!("~~{words}~~"), 1) }
 }
 
 fn address(value: &Value) -> String {
@@ -268,6 +298,21 @@ mod tests {
                 "[Run](https://a.example)",
             ),
             (json!({"text": ["a", "b"], "attachments": "not JSON"}), "a\nb\n\n> not JSON"),
+            (
+                json!({"Text": "up", "Attachments": [{"Fields": [{"Title": "Host", "Value": "db1"}]}]}),
+                "up\n\n> **Host**: db1",
+            ),
+            (json!({"text": "up", "props": {"card": "since noon"}}), "up\n\nsince noon"),
+            (
+                json!({"attachments": [{"author_name": "CI", "author_link": "https://a.example"}]}),
+                "> [CI](https://a.example)",
+            ),
+            (
+                json!({"blocks": [{"type": "rich_text_list", "style": "ordered", "offset": 2, "elements": [
+                    {"type": "text", "text": "stop"}, {"type": "text", "text": "wipe ", "style": {"strike": true}},
+                ]}]}),
+                "3. stop\n4. ~~wipe~~ ",
+            ),
             (json!({"payload": {"text": "inside"}}), "inside"),
             (json!({"payload": r#"{"text": "inside"}"#}), "inside"),
             (json!({"blocks": [table, date]}), "| Test | State |\n| --- | --- |\n| a\\|b | red |\nMonday"),

@@ -178,7 +178,8 @@ fn with_emoji(text: String) -> String {
 /// Chats have no headings. A single `#` may begin a comment.
 fn heading(line: &str) -> String {
     let title = line.strip_prefix("##").and_then(|rest| rest.trim_start_matches('#').strip_prefix(' '));
-    title.map_or_else(|| line.to_owned(), |title| format!("**{}**", title.trim().replace("**", "")))
+    let bold = |title: &str| if title.contains("**") { title.to_owned() } else { format!("**{title}**") };
+    title.map_or_else(|| line.to_owned(), |title| bold(title.trim()))
 }
 
 /// Doubles the single marks around words.
@@ -256,7 +257,7 @@ mod tests {
                 "<https://a.example|(0, 1] `x[`> <https://a.example|[a] b>",
                 "[(0, 1`]` `x[`](https://a.example) [[a] b](https://a.example)",
             ),
-            ("#### Build\n#7", "**Build**\n#7"),
+            ("#### Build\n#7\n## 2**8", "**Build**\n#7\n2**8"),
             ("<!here> 1 &lt; 2 <!date^1^{date}|today>", "\u{fdd0}@here 1 < 2 today"),
             ("*see https://a.example/x*. done:tada:", "**see https://a.example/x**. done🎉"),
             (

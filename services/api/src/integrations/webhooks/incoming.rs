@@ -264,14 +264,16 @@ fn message_of(body: &[u8]) -> Result<Message, Problem> {
     }
     let in_form = || {
         let field = form::fields(body).into_iter().flatten().find(|field| field.name == "payload");
-        let encoded = || Some(form_urlencoded::parse(body).find(|(name, _)| name == "payload")?.1);
-        field.map(|field| form::text(&field.value).into_owned().into()).or_else(encoded)
+        Some(
+            form::text(&field.map(|field| field.value).or_else(|| form::encoded_field(body, "payload"))?)
+                .into_owned(),
+        )
     };
-    // `curl -d` does not encode the field, so an ampersand would end it.
+    // `curl -d` does not encode the field, so an ampersand would end it, and a plus sign would become a space.
     let unencoded = || throng_wire_json::parse(&form::text(body.strip_prefix(b"payload=")?)).ok();
     let payload = throng_wire_json::parse(&form::text(body))
-        .or_else(|error| throng_wire_json::parse(&in_form().ok_or(error)?))
-        .or_else(|error| unencoded().ok_or(error));
+        .or_else(|error| unencoded().ok_or(error))
+        .or_else(|error| throng_wire_json::parse(&in_form().ok_or(error)?));
     let malformed = |error| format!("Send JSON, or a form with JSON in the field payload: {error}.");
     let payload = payload.map_err(|error| Problem::new(Code::PROTOCOL, malformed(error)))?;
     let empty =
