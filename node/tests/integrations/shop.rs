@@ -203,7 +203,11 @@ async fn only_the_backend_sends_a_system_message_and_its_user_cannot_change_it()
     let order = shop.order(&eve);
     let messages = format!("{order}/messages");
     let paid = json!({"text": "Paid.", "system": true});
-    let (_, stored) = shop.backend.ask_with("POST", &messages, &[("Throng-User", "sub:eve")], Some(&paid));
+    shop.user("seller").must("PATCH", &order, json!({"slow_mode_s": 3600}));
+    let mut notify = || shop.backend.ask_with("POST", &messages, &[("Throng-User", "sub:eve")], Some(&paid));
+    assert_eq!(notify().0, 201);
+    eve.write(&order, "slow mode has not counted that");
+    let (_, stored) = notify();
     assert_eq!(eve.get(&format!("{order}/events?limit=1"))["events"][0]["system"], true);
     let message = format!("{messages}/{}", stored["seq"]);
     assert_eq!(eve.status("PATCH", &message, json!({"text": "Paid twice."})), 403);

@@ -29,6 +29,11 @@ fn is_post(publish: &Publish) -> bool {
         || (publish.kind == EventKind::EDIT && !publish.attributes.as_ref().mentions().is_empty())
 }
 
+/// Whether slow mode counts a send. A system message is not the member's own (SPEC W-SET-7).
+fn is_paced(publish: &Publish) -> bool {
+    is_post(publish) && publish.attributes.as_ref().get(throng_wire::attributes::SYSTEM).is_none()
+}
+
 impl Channel {
     /// Applies a send.
     ///
@@ -91,7 +96,7 @@ impl Channel {
                     self.admit_device(state, replica, number)?;
                     self.devices.add(key, new_record);
                 }
-                if self.rules().slow_mode_s > 0 && is_post(&publish) {
+                if self.rules().slow_mode_s > 0 && is_paced(&publish) {
                     self.members.change((state, replica), number, |record| record.posted = now)?;
                 }
                 let outcome = self.publish_new(ts, key, publish, hash);
@@ -163,7 +168,10 @@ impl Channel {
             verdict = check(Operation::MentionAll);
         }
         if is_post(publish) {
-            verdict = verdict.and(check(Operation::Post)).and(self.check_slow_mode(disk, member, now)?);
+            verdict = verdict.and(check(Operation::Post));
+        }
+        if rules.slow_mode_s > 0 && is_paced(publish) {
+            verdict = verdict.and(self.check_slow_mode(disk, member, now)?);
         }
         Ok(verdict.and_then(|()| self.check_key_epoch(publish).map_err(Outcome::Refused)))
     }
