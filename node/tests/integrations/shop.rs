@@ -186,6 +186,8 @@ fn a_customer_does_not_inherit_a_chat_and_the_backend_appoints_its_owner() {
     });
     seller.must("DELETE", &format!("{order}/members/me"), Value::Null);
     assert_eq!(shop.rival.status("DELETE", &order, Value::Null), 404);
+    shop.backend.must("POST", "/v1/service/users/sub:ann/erasure", Value::Null);
+    assert_eq!(shop.backend.status("PATCH", &of_ann, json!({"role": "owner"})), 403, "she is erased");
     assert_eq!([(); 2].map(|()| shop.backend.status("DELETE", &order, Value::Null)), [204, 404]);
 
     let headers = [("Throng-User", "sub:seller"), ("Idempotency-Key", "order 7")];

@@ -6,7 +6,7 @@ use throng_wire::{Code, ServerTs, UserId};
 use utoipa::ToSchema;
 
 use super::Channel;
-use super::members::{Members, Range, listed, named};
+use super::members::{Members, Range, check_addable, listed, named};
 use crate::app::caller::Caller;
 use crate::app::extract::{Json, Path, Query, time};
 use crate::problem::Problem;
@@ -144,9 +144,12 @@ async fn moderate(
     measure: Measure,
 ) -> Result<Json<Channel>, Problem> {
     let (channel, user) = named(caller, ids)?;
-    if caller.bearer.user == UserId::SERVICE && measure != Measure::Role(Role::Owner) {
-        let sentence = "Without Throng-User, a backend can only appoint an owner. Name an admin or an owner in that header.";
-        return Err(Problem::new(Code::FORBIDDEN, sentence));
+    if caller.bearer.user == UserId::SERVICE {
+        if measure != Measure::Role(Role::Owner) {
+            let sentence = "Without Throng-User, a backend can only appoint an owner. Name an admin or an owner in that header.";
+            return Err(Problem::new(Code::FORBIDDEN, sentence));
+        }
+        check_addable(caller, &[user]).await?; // the appointment may bring a former member back
     }
     caller.ask(frame::Moderate { channel, user, measure }).await.map(Channel::json)
 }

@@ -111,6 +111,8 @@ pub(crate) async fn erase_user(
         return Err(Problem::new(Code::RATE_LIMITED, sentence).with_retry_after(INBOX_SETTLES));
     }
     app.new_job.notify_waiters();
+    // The backend's next request must find the user erased. If the shard is down, the job does this later.
+    let _ = app.revoke_future_tokens(service.tenant, user).await;
     Ok((Extension(user), StatusCode::ACCEPTED)) // the audit log names the user
 }
 
