@@ -331,6 +331,7 @@ fn check_customers(settings: &str) {
         [404, 204]
     );
 
+    let newest = shop.order(&eve);
     let export = |backend: &Person| {
         let answer = http::Client::new(shop.node.websocket()).ask(
             "GET",
@@ -340,8 +341,10 @@ fn check_customers(settings: &str) {
         );
         answer.expect("an answer").body
     };
-    let chat = format!("chats/{}.jsonl", id_of(&order));
-    assert_eq!([&shop.backend, &shop.rival].map(|backend| export(backend).contains(&chat)), [true, false]);
+    eve.write(&newest, "just now");
+    let has_chats =
+        |archive: String| [&order, &newest].map(|it| archive.contains(&format!("chats/{}.jsonl", id_of(it))));
+    assert_eq!([&shop.backend, &shop.rival].map(export).map(has_chats), [[true; 2], [false; 2]]);
 
     shop.backend.must("POST", "/v1/service/users/sub:eve/erasure", Value::Null);
     wait("the erasure", || {

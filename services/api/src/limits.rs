@@ -507,7 +507,7 @@ pub const JOB_CHANNELS_IN_FLIGHT: usize = 8;
 /// Erasures that one process works on at a time.
 pub const ERASURES_IN_FLIGHT: usize = 4;
 
-/// How long an erasure waits for inbox updates after all shards have answered. They usually take some milliseconds.
+/// How long an erasure or an export waits for inbox updates after all shards have answered. They usually take some milliseconds.
 pub const INBOX_SETTLES: Duration = Duration::from_secs(3);
 
 /// How long a person may take at the OpenID provider.

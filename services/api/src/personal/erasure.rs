@@ -18,10 +18,10 @@ use throng_runtime::unix_millis;
 use throng_wire::frame::{Depart, EraseInbox, EraseMessages, Flag, FlagChange, Memberships};
 use throng_wire::limits::ERASED_MESSAGES_MAX;
 use throng_wire::{ChannelId, Code, EventKind, Seq, UserId};
-use tokio::time::{Instant, sleep, timeout};
+use tokio::time::{Instant, timeout};
 use utoipa::ToSchema;
 
-use super::{Sent, joined};
+use super::{Sent, await_inbox, joined};
 use crate::accounts::check_password;
 use crate::accounts::devices::Confirmation;
 use crate::app::caller::Caller;
@@ -173,9 +173,7 @@ async fn erase(person: &Caller, Erasure { of, is_listed, scan }: Erasure) -> Res
         store.list_for_erasure(of, &joined(person, channels).await?, &text(next)).await?;
         scan = next;
     }
-    // The inbox learns of a new chat only later, and not while the shard of that chat is down. This asks all shards.
-    app.usage(person.bearer).await?;
-    sleep(INBOX_SETTLES).await;
+    await_inbox(person).await?;
     store.list_for_erasure(of, &person.ask(Memberships).await?.channels, "").await?;
     erase_pending(person).await?;
     while let hooks = store.incoming_of((tenant, ChannelId::NIL), Some(user)).await?

@@ -19,7 +19,7 @@ use tokio::sync::mpsc;
 use zip::ZipWriter;
 use zip::write::{SimpleFileOptions, StreamWriter};
 
-use super::{Sent, joined};
+use super::{Sent, await_inbox, joined};
 use crate::accounts::check_password;
 use crate::accounts::devices::Confirmation;
 use crate::accounts::links::{SecretLink, link_ended};
@@ -166,6 +166,7 @@ impl Archive {
     async fn write_all(mut self, has_chats: bool) -> Result<(), Problem> {
         self.write_account(has_chats).await?;
         if has_chats {
+            await_inbox(&self.person).await?;
             let inbox = self.person.ask(Memberships).await?;
             let (mut channels, mut scan) =
                 if inbox.is_complete { (inbox.channels, None) } else { (Vec::new(), Some(Scan::default())) };

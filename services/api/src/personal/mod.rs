@@ -11,8 +11,15 @@ use throng_wire::limits::PAGE_EVENTS_MAX;
 use throng_wire::{ChannelId, Code, ContentState, Event, EventChange, Seq};
 
 use crate::app::caller::Caller;
-use crate::limits::JOB_CHANNELS_IN_FLIGHT;
+use crate::limits::{INBOX_SETTLES, JOB_CHANNELS_IN_FLIGHT};
 use crate::problem::Problem;
+
+/// Waits until a person's inbox has all their chats. It learns of a new one only later, and not while the shard of that chat is down.
+async fn await_inbox(person: &Caller) -> Result<(), Problem> {
+    person.app.usage(person.bearer).await?; // this asks all shards
+    tokio::time::sleep(INBOX_SETTLES).await;
+    Ok(())
+}
 
 /// Reads what one person has sent to a channel, oldest first.
 struct Sent {
