@@ -185,7 +185,11 @@ async fn a_member_can_neither_keep_a_logged_out_device_in_the_group_nor_post_wha
     }));
     assert_eq!(bob.person.ask("POST", "/v1/logout", None).0, 204);
     let noticed = async {
-        while !alice.client.ask(Keys { channel: room, key: 0 }).await.expect("a member").is_stale {}
+        // The keys may also be stale because the channel has only now learnt of an enrolment.
+        let keys = || alice.client.ask(Keys { channel: room, key: 0 });
+        while !keys().await.expect("a member").members.iter().any(|it| it.user == bob.user && it.has_changed)
+        {
+        }
     };
     tokio::time::timeout(PATIENCE, noticed).await.expect("in time");
     mallory.send(room, "nothing has changed").await;
