@@ -4,6 +4,7 @@
 
 import atexit
 import functools
+import inspect
 import threading
 
 atexit.register(prepare_exit)
@@ -37,8 +38,20 @@ class _SourceInLoop(TokenSource):
 
     async def token(self, device):
         if self._loop.is_closed():  # the program has one `asyncio.run` for each call
-            return await self._source.token(device)
-        return await asyncio.wrap_future(asyncio.run_coroutine_threadsafe(self._source.token(device), self._loop))
+            return await self._ask(device)
+        return await asyncio.wrap_future(asyncio.run_coroutine_threadsafe(self._ask(device), self._loop))
+
+    async def _ask(self, device):
+        try:
+            token = self._source.token(device)
+            token = await token if inspect.isawaitable(token) else token
+        except ThrongError:
+            raise
+        except Exception as error:  # UniFFI would print it each time
+            raise ThrongError.Unavailable(f"The token source has failed: {error!r}") from error
+        if not isinstance(token, str):
+            raise ThrongError.Unavailable(f"The token source has returned a {type(token).__name__}. Return the text of `access_token`.")
+        return token
 
 
 @functools.cache

@@ -61,6 +61,9 @@ pub(crate) const PREVIEW_EVENTS: u16 = 10;
 /// After this time, the names of senders are loaded again.
 pub(crate) const NAMES_LIFE: Duration = Duration::from_secs(300);
 
+/// How long a timeline waits for new names after a new connection, before it shows new messages.
+pub(crate) const NAMES_WAIT: Duration = Duration::from_secs(1);
+
 /// How long a start waits for the app's token source, if it has the token of the last run.
 pub(crate) const TOKEN_WAIT: Duration = Duration::from_secs(1);
 

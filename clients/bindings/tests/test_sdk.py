@@ -7,10 +7,12 @@ import json
 import os
 import secrets
 import shutil
+import signal
 import subprocess
 import sys
 import tempfile
 import time
+import types
 import unittest
 import urllib.request
 from concurrent.futures import ThreadPoolExecutor
@@ -86,6 +88,7 @@ class Node:
 
     def start(self, data):
         ready = self.folder / f"{data}.json"
+        ready.unlink(missing_ok=True)
         words = ["serve", "--data-dir", data, "--shards=1", "--ready-file", ready, "--listen", self.address]
         words += ["--ops-listen=127.0.0.1:0", "--peer-listen=127.0.0.1:0"]
         self.process = subprocess.Popen([self.PROGRAM, *words], cwd=self.folder, env=self.environment, stdout=subprocess.DEVNULL)
@@ -403,6 +406,16 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
         await ada.request("DELETE", f"/v1/channels/{chat.id()}")
         await until(chats, lambda state: not state.rows)
 
+    async def test_an_open_timeline_shows_a_new_name_after_a_pause(self):
+        ada = await self.person()
+        chat = await ada.open_direct(ada.user())
+        timeline = await chat.timeline()
+        await chat.send("hello")
+        await until(timeline, lambda state: texts(state))
+        await ada.request("PATCH", "/v1/me", '{"display_name": "Ada L."}')
+        await ada.go_to_background(), await ada.return_to_foreground()
+        await until(timeline, lambda state: state.messages[-1].sender.display_name == "Ada L.")
+
     async def test_the_folder_is_free_when_the_status_says_that_the_login_has_ended(self):
         options = self.options()
         ada = await self.person(options)
@@ -505,25 +518,38 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
         await until(await ada.chats(), lambda state: not state.is_loading and state.rows[0].unread == 0)
         await ada.shut_down()
 
-    async def test_the_last_read_mark_reaches_the_server_however_the_app_ends(self):
+    async def test_a_read_mark_that_the_server_has_not_stored_is_repeated_by_the_next_run(self):
+        node, copy = Node(self), self.options()
+        options = self.options(node.url)
+        ada, ben = await self.person(self.options(node.url)), await self.person(options)
+        chat = await ada.open_direct(ben.user())
+        await chat.send("news")
+        await until(await ben.chats(), lambda state: state.rows and state.rows[0].unread == 1)
+        timeline = await ben.chat(chat.id()).timeline()
+        await until(timeline, lambda state: texts(state))
+        node.process.send_signal(signal.SIGSTOP)
+        await timeline.mark_read()
+        shutil.copytree(options.folder, copy.folder, dirs_exist_ok=True)  # what a killed app leaves
+        node.kill()
+        await ben.shut_down()
+        node.start("first")
+        ben = await throng.resume(Options(url=node.url, folder=copy.folder))
+        await until(await ben.chats(), lambda state: not state.is_loading and not state.error and state.rows[0].unread == 0)
+        await ben.shut_down()
+
+    async def test_the_last_read_mark_reaches_other_devices_before_a_pause_or_the_end(self):
         ada = await self.person()
-        for end in ("go_to_background", "shut_down", "kill"):
-            options = self.options()
-            ben = await self.person(options)
+        for end in (throng.Client.go_to_background, throng.Client.shut_down):
+            ben = await self.person()
+            other = await throng.log_in(self.options(), ben.name, PASSWORD)
             chat = await ada.open_direct(ben.user())
             timeline = await ben.chat(chat.id()).timeline()
-            await chat.send("seen")
-            await until(await ben.chats(), lambda state: state.rows and state.rows[0].unread == 1)
-            await timeline.mark_read()
-            other = await throng.log_in(self.options(), ben.name, PASSWORD)
             for text in ("first", "second"):
                 await chat.send(text)
+                await until(await other.chats(), lambda state: state.rows and state.rows[0].preview == text)
                 await until(timeline, lambda state: text in texts(state))
-                await timeline.mark_read()  # the second one waits for a second
-            if end == "kill":
-                self.assertIn(b'["%s",' % chat.id().encode(), Path(options.folder, "throng/app.db").read_bytes())
-            else:
-                await getattr(ben, end)()
+                await timeline.mark_read()
+            await end(ben)
             await until(await other.chats(), lambda state: [(row.preview, row.unread) for row in state.rows] == [("second", 0)])
             await other.shut_down()
 
@@ -630,6 +656,7 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
         theirs, strangers = ben.chat(chat.id()), sven.chat(chat.id())
         picture = Path(options.folder, "picture.jpg")
         picture.write_bytes(b"\xff\xd8\xff")
+        connect_with = lambda token: throng.connect(self.options(), "ann", types.SimpleNamespace(token=token))
         attach = lambda path, count=1: Draft(files=[Attachment(path=str(path))] * count)
         for call, kind, *parts in [
             (lambda: throng.log_in(self.options("chat.example.com"), "ada", PASSWORD), "Invalid", "not a server's address", "https://"),
@@ -640,6 +667,8 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
             (lambda: throng.log_in(used, ada.name, PASSWORD), "Invalid", "has a login", "Resume it"),
             (lambda: throng.connect(used, "customer", Tokens("customer")), "Invalid", "an account", "Call resume"),
             (lambda: throng.connect(self.options(), "ann", Tokens("eve")), "Invalid", "another user", "its `subject`"),
+            (lambda: connect_with(lambda device: "ths_abc\n"), "Invalid", "service token", "/v1/service/tokens"),
+            (lambda: connect_with(lambda device: {"access_token": "eyJ"}), "Unavailable", "a dict", "the text of"),
             (lambda: chat.download(seq, "0" * 32, options.folder), "Invalid", "is a folder", "path of a file"),
             (lambda: throng.resume(options), "Storage", "in use", "close that one first"),
             (lambda: throng.with_login(self.options(), "eyJ"), "Invalid", "no login", "whole answer"),

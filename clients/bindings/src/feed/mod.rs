@@ -14,14 +14,14 @@ use throng_wire::event::Membership;
 use throng_wire::frame::{Freshness, Mark, SyncEntry};
 use throng_wire::{ChannelId, Code, ContentState, Event, EventChange, EventKind, MemberNo, Seq, UserSeq};
 use tokio::sync::{Notify, watch};
-use tokio::time::{Instant, sleep_until};
+use tokio::time::{Instant, sleep_until, timeout};
 
 pub use self::message::{FileInfo, Message, MessageKind, Reaction};
 pub use self::readers::{Access, ReaderChange};
 use crate::error::{Result, ThrongError};
 use crate::limits::{
-    INBOX_LAG, NAMES_LIFE, PAGE_EVENTS, PAGES_AT_ONCE, SAVE_AFTER, SENDERS_MAX, TIMELINE_PAGE, TIMELINE_SIZE,
-    TIMELINE_SIZE_MAX,
+    INBOX_LAG, NAMES_LIFE, NAMES_WAIT, PAGE_EVENTS, PAGES_AT_ONCE, SAVE_AFTER, SENDERS_MAX, TIMELINE_PAGE,
+    TIMELINE_SIZE, TIMELINE_SIZE_MAX,
 };
 use crate::people::Person;
 use crate::runtime::{Task, lock};
@@ -260,7 +260,15 @@ impl Window {
                     self.shown.send_modify(|loaded| loaded.is_loading = true);
                     self.load_older().await?;
                 }
-                _ = occasions.changed() => self.read_again().await?,
+                _ = occasions.changed() => {
+                    if self.session.is_online() {
+                        let old = std::mem::take(&mut self.senders);
+                        if !matches!(timeout(NAMES_WAIT, self.rename()).await, Ok(Ok(()))) {
+                            self.senders = old;
+                        }
+                    }
+                    self.read_again().await?;
+                }
                 () = sleep_until(self.save_at.unwrap_or_else(Instant::now)), if self.save_at.is_some() => {
                     self.save();
                     continue;
@@ -396,6 +404,18 @@ impl Window {
                 .into_iter()
                 .for_each(|it| message.react(it, is_own)),
             _ => {}
+        }
+        Ok(())
+    }
+
+    /// Gives all lines the present profiles of their senders.
+    async fn rename(&mut self) -> Result<()> {
+        for (seq, member) in Vec::from_iter(self.lines.iter().map(|(seq, line)| (*seq, line.event.sender))) {
+            let person = self.sender(member).await?;
+            // The id in an encrypted chat is proven, and stays.
+            if let Some(line) = self.lines.get_mut(&seq).filter(|line| line.message.sender.id == person.id) {
+                line.message.sender = person;
+            }
         }
         Ok(())
     }

@@ -66,19 +66,24 @@ impl Login {
         let token = tokio::time::timeout(patience, source.token(self.device.clone())).await;
         let token = match token.map_err(|_| ThrongError::unavailable("The token source does not answer."))? {
             Err(ThrongError::Invalid { detail }) => return Err(ThrongError::Unavailable { detail }),
-            token => token?,
+            token => token?.trim().to_owned(),
         };
+        if token.starts_with(throng_client::mint::SERVICE_PREFIX) {
+            return Err(ThrongError::invalid(
+                "This is a service token, which must stay on your backend. Return the user's token from POST /v1/service/tokens.",
+            ));
+        }
         let [old, new] = [&self.access_token, &token].map(|token| claims_of(token));
         if !old.is_null() && new.is_null() {
             return Err(ThrongError::unavailable("The token source has returned a text that is no token."));
         }
-        if !old.is_null() && ["iss", "sub", "tenant"].iter().any(|name| old[name] != new[name]) {
-            return Err(ThrongError::of_another_user());
-        }
         if new["iss"] == "throng" && new["sub"] != self.subject {
             return Err(ThrongError::invalid(
-                "The token is for another user. Pass its `subject` to connect.",
+                "The token is for another user. Pass its `subject` to connect, or have your backend issue it for the one that you pass.",
             ));
+        }
+        if !old.is_null() && ["iss", "sub", "tenant"].iter().any(|name| old[name] != new[name]) {
+            return Err(ThrongError::of_another_user());
         }
         // Two installations with one device would take each other's messages for their own.
         if new["iss"] == "throng" && new["dev"] != self.device {
