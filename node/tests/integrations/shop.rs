@@ -72,6 +72,9 @@ async fn a_customer_sees_the_seller_but_can_neither_see_nor_reach_another_custom
     wait("the list has the name", || (names(&eve.get("/v1/inbox")["people"]) == ["SELLER"]).then_some(()));
     assert_eq!(ann.get("/v1/me")["display_name"], "ANN");
     assert_eq!(names(&shop.backend.get("/v1/users?ids=sub:ann,sub:eve")["users"]), ["ANN", "EVE"]);
+    shop.user("cn=bo,dc=shop");
+    let found = shop.backend.get(&format!("/v1/users?ids=sub:cn=bo,dc=shop,{}", ann.id));
+    assert_eq!(names(&found["users"]), ["ANN", "CN=BO,DC=SHOP"]);
 
     for (status, method, path, body) in [
         (403, "POST", "/v1/channels".to_owned(), json!({"class": "direct", "peer": "sub:ann"})),

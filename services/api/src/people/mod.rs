@@ -259,9 +259,18 @@ pub(crate) async fn search(store: &Store, text: &str) -> Result<Vec<Person>, Pro
 }
 
 fn ids_of(app: &App, list: &str) -> Result<Vec<UserId>, Problem> {
-    let ids = list.split(',').filter(|id| !id.is_empty());
-    if ids.clone().count() > LOOKUP_MAX {
+    let mut ids = Vec::<String>::new();
+    for part in list.split(',').filter(|part| !part.is_empty()) {
+        // A subject may have commas, as the names in LDAP do.
+        match ids.last_mut().filter(|last| {
+            last.starts_with("sub:") && part.parse::<UserId>().is_err() && !part.starts_with("sub:")
+        }) {
+            Some(subject) => subject.extend([",", part]),
+            None => ids.push(part.into()),
+        }
+    }
+    if ids.len() > LOOKUP_MAX {
         return Err(Problem::new(Code::LIMIT, format!("At most {LOOKUP_MAX} ids are allowed.")));
     }
-    ids.map(|id| app.user_id(id)).collect()
+    ids.iter().map(|id| app.user_id(id)).collect()
 }
