@@ -32,6 +32,8 @@ owner    PATCH {d} {"name": "Us"}                            | direct channel | 
 owner    PUT {d}/members/{stranger}                          | direct channel | Create a group
 owner    PUT {g}/members/bob                                 | "bob" | sub:SUBJECT
 owner    POST {g}/messages {"body": "hi"}                    | `body` | `text`
+owner    POST {g}/messages {"mentions": ["sub:ann"]}         | mentions[0] | the field `member`
+owner    POST {g}/messages {"text": "hi", "silent": null}    | silent | Leave the field out
 owner    POST {g}/messages {"text": "hi", "thread": 99}      | A thread begins | seq of the first message
 owner    POST {g}/messages {"text": "hi", "reply_to": 0}     | 1 or more | Use its seq
 owner    POST {g}/messages {"files": [{"id": "{member}"}]}   | sent once | Upload it again
@@ -83,4 +85,11 @@ fn each_usual_mistake_is_told_its_cause_and_its_remedy() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+
+    // No JSON value can hold this text.
+    let (path, json) = (format!("{group}/messages"), [("Content-Type", "application/json")]);
+    let mut client = throng_rig::http::Client::new(node.websocket());
+    let answer =
+        client.send("POST", &path, &owner.token, &json, r#"{"text": "cut \ud83d"}"#).expect("an answer");
+    assert!(answer.status == 400 && answer.body.contains("only between characters"), "{}", answer.body);
 }

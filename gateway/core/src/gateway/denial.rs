@@ -65,7 +65,7 @@ denials! {
     Http3 "http3" PROTOCOL "The client has violated HTTP/3, or a limit on its streams.";
     Json "json" PROTOCOL "A text message is not a frame in the JSON form.";
     Origin "origin" PROTOCOL "Pages from this origin may not connect; the server's setting limits.origins lists those that may.";
-    TokenMalformed "token_malformed" TOKEN_INVALID "The token is not a JWT with iss, aud, sub, dev and exp. Pass the access token, and nothing else.";
+    TokenMalformed "token_malformed" TOKEN_INVALID "The token is not a JWT with iss, aud, sub, dev and exp. Pass a user's access token and nothing else, not a service token.";
     TokenAlgorithm "token_algorithm" TOKEN_INVALID "The token's alg is not that of its issuer's key, or its header has crit. Sign it with the key's algorithm.";
     TokenKey "token_key" TOKEN_INVALID "No accepted key of the issuer has the token's kid. Get a token for this server, or add the key to it.";
     TokenKeyPending "token_key_pending" UNAVAILABLE "The server is asking the issuer for a key with the token's kid. Try again.";

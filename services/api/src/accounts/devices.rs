@@ -132,8 +132,7 @@ pub(crate) async fn check_presence(
         return Ok(());
     }
     if app.has_login(bearer).await? != Some(true) {
-        let sentence =
-            "This needs a token whose claim auth_time, in Unix seconds, is from the last ten minutes.";
+        let sentence = "This needs a token whose claim auth_time, in Unix seconds, is from the last ten minutes. A backend gives `authenticated` to POST /v1/service/tokens for that.";
         return Err(Problem::new(Code::FORBIDDEN, sentence));
     }
     check_password(app, client, bearer, password).await.map(drop)

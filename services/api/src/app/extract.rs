@@ -70,9 +70,26 @@ fn refuse_body(rejection: &JsonRejection) -> Problem {
                 Problem::new(Code::UNSUPPORTED, "Send the body with Content-Type: application/json.");
             problem.with_status(StatusCode::UNSUPPORTED_MEDIA_TYPE)
         }
-        _ => Problem::new(Code::PROTOCOL, rejection.body_text()),
+        _ => {
+            let cause = rejection.body_text();
+            let remedy = REMEDIES.iter().find(|(words, _)| cause.contains(words));
+            Problem::new(
+                Code::PROTOCOL,
+                remedy.map_or(cause.clone(), |(_, remedy)| format!("{cause}. {remedy}")),
+            )
+        }
     }
 }
+
+/// Words in an error of the JSON parser, and what to change.
+const REMEDIES: [(&str, &str); 3] = [
+    ("hex escape", "The text has half of a character, such as an emoji. Cut texts only between characters."),
+    (
+        ": mentions",
+        "Give a list of numbers, each the field `member` from GET /v1/channels/{channel}/members.",
+    ),
+    ("invalid type: null", "Leave the field out instead."),
+];
 
 /// The query of a URL.
 pub(crate) struct Query<T>(pub(crate) T);
