@@ -104,7 +104,9 @@ fn lower_names(value: &mut Value) {
 fn attachment(it: &Value) -> String {
     let title = join([bold(&it["title"]), address(&it["title_link"])], "\n");
     let body = join([text(&it["text"]), blocks(it), fields(&it["fields"])], "\n");
-    let body = if title.is_empty() { or(body, || text(&it["fallback"])) } else { body };
+    let fallback = text(&it["fallback"]);
+    let repeats_title = !title.is_empty() && fallback.contains(&text(&it["title"]));
+    let body = if repeats_title { body } else { or(body, || fallback) };
     let content = join([title, link(&text(&it["author_name"]), &address(&it["author_link"])), body], "\n");
     let mark = it["color"].as_str().filter(|_| !content.is_empty()).and_then(mark_of).unwrap_or_default();
     let lines = [
@@ -129,15 +131,20 @@ fn fields(it: &Value) -> String {
     };
     match it {
         Value::Array(list) => join(list.iter().map(fields), "\n"),
-        Value::Object(field) if field.contains_key("title") || field.contains_key("value") => {
-            line(&it["title"], &it["value"])
-        }
+        Value::Object(field) if is_pair(field) => line(&it["title"], &it["value"]),
         Value::Object(_) if it["text"].is_string() && it["type"].is_string() => text(it),
         Value::Object(map) => {
             join(map.iter().map(|(title, value)| line(&title.as_str().into(), value)), "\n")
         }
         _ => text(it),
     }
+}
+
+/// Whether a field is a title with a value, and not a map that has one of these words among its titles.
+fn is_pair(field: &serde_json::Map<String, Value>) -> bool {
+    let has = |name| field.contains_key(name);
+    (has("title") && has("value"))
+        || field.keys().all(|name| ["title", "value", "short"].contains(&name.as_str()))
 }
 
 /// The colours of traffic lights say how things are. Other colours are decoration.
@@ -313,6 +320,12 @@ mod tests {
                 ]}]}),
                 "3. stop\n4. ~~wipe~~ ",
             ),
+            (json!({"fields": {"Host": "db1", "Value": 9}}), "> **Host**: db1\n> **value**: 9"),
+            (
+                json!({"attachments": [{"title": "Alert", "fallback": "db1 is down"}]}),
+                "> **Alert**\n> db1 is down",
+            ),
+            (json!({"attachments": [{"title": "Alert", "fallback": "Alert | more"}]}), "> **Alert**"),
             (json!({"payload": {"text": "inside"}}), "inside"),
             (json!({"payload": r#"{"text": "inside"}"#}), "inside"),
             (json!({"blocks": [table, date]}), "| Test | State |\n| --- | --- |\n| a\\|b | red |\nMonday"),
