@@ -118,7 +118,11 @@ fn rules() -> Vec<(&'static str, Value)> {
     // 64 to 65535.
     let attribute = "(6[4-9]|[7-9][0-9]|[1-9][0-9]{2,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5])";
     vec![
-        ("/Changes", json!({ "not": missing(&["notify", "muted_until", "archived", "marked_unread"]) })),
+        // OpenAPI Generator fails on a `not` at the top of an object.
+        (
+            "/Changes",
+            json!({ "if": missing(&["notify", "muted_until", "archived"]), "then": given("marked_unread") }),
+        ),
         ("/MemberChange/oneOf/0", closed()),
         ("/MemberChange/oneOf/1", closed()),
         ("/MemberChange/oneOf/1/properties/muted_until", json!({ "format": "unix-ms" })),
