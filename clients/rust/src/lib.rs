@@ -69,8 +69,8 @@ pub use options::ClientOptions;
 pub use route::{Discovered, Discovery, GatewayList, Refusal, Route};
 pub use store::{CacheLimits, Cached, CachedEvent, Store, StoreError};
 pub use throng_client_core::{
-    CURRENT_EPOCH, ClientEvent, Config, Cursor, Endpoint, Gateway, Reason, SavedSend, SavedState, Scheme,
-    Session, Start,
+    CURRENT_EPOCH, ClientEvent, Config, Cursor, Endpoint, Gateway, RESTORED, Reason, SavedSend, SavedState,
+    Scheme, Session, Start,
 };
 pub use tls::{ALPN_QUIC, Roots, root_store, tls_config};
 pub use transport::{Dialer, Transport};

@@ -32,7 +32,7 @@ pub struct ClientOptions {
     /// this is safe even if the device's own clock was set back. For a device that has never sent anything, use
     /// `SavedState::default()`.
     pub saved: Option<SavedState>,
-    /// Keeps unsent messages, recent events and the list of gateways on disk. It replaces `saved`.
+    /// Keeps unsent messages, recent events and the list of gateways on disk. It replaces `saved`, except for its read marks.
     pub store: Option<Store>,
     /// How long [`crate::Client::connect`] tries before it fails. The default of 45 s is enough for one endpoint that
     /// does not respond at all (10 s) and then one slow server ([`Config::connect_timeout`]).

@@ -486,6 +486,23 @@ test("a message that is too large is rejected, and the session continues (W-FRAM
   assert.equal(server.sessions.length, 1);
 });
 
+test("after a restore from backup, nothing that names an event is sent (W-RST-4)", async () => {
+  const server = new FakeServer();
+  const direct = server.direct("alice", "bob");
+  server.say(direct, "bob", "lost");
+  const chat = start(server).channel(direct.id);
+  chat.events.subscribe(() => {});
+  await until(() => chat.events.snapshot.events.length === 3);
+  server.epoch = 2;
+  server.session.lose();
+  const reaction = assert.rejects(chat.react(3, "👍"), { code: "stale_epoch" });
+  const sent = await Promise.all([chat.send("reply", { replyTo: 3 }), chat.send("plain")]);
+  const outcomes = sent.map((it) => (it.outcome === "stored" ? it.outcome : it.error.code));
+  assert.deepEqual(outcomes, ["stale_epoch", "stored"]);
+  await reaction;
+  assert.equal(direct.events.length, 4);
+});
+
 test("after a restore from backup, new messages are unread again", async () => {
   const server = new FakeServer();
   const direct = server.direct("alice", "bob");

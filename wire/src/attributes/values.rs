@@ -35,6 +35,11 @@ impl AttributesRef<'_> {
         self.get(REPLY_TO).and_then(|value| read_seq(value).ok())
     }
 
+    /// Whether they name another event by its number, which a restore may give to a new one (SPEC W-RST-4).
+    pub fn names_event(self) -> bool {
+        [TARGET, REPLY_TO, THREAD].iter().any(|id| self.get(*id).is_some())
+    }
+
     /// The mentioned members in rising order; [`EVERYONE`] stands for all of them. Empty if there are none.
     pub fn mentions(self) -> Vec<MemberNo> {
         self.get(MENTIONS).and_then(|value| read_mentions(value).ok()).unwrap_or_default()

@@ -50,6 +50,7 @@ pub use directory::{Directory, Gateway};
 pub use endpoint::{Endpoint, EndpointError, Scheme};
 pub use event::{ClientEvent, Irregularity, Output, Reason, RequestError, Second, Session};
 pub use feed::Start;
+pub use outbox::RESTORED;
 pub use requests::CURRENT_EPOCH;
 pub use saved::{Cursor, SavedSend, SavedState};
 pub use throng_base::Backoff;

@@ -21,6 +21,9 @@ use throng_wire::{Attempt, ClientMsgId, Code, Content};
 use crate::saved::SavedSend;
 use crate::uplink::Question;
 
+/// Why a send that names an event is given up after a restore.
+pub const RESTORED: &str = "The server was restored from a backup, so this may name another message now. Look at the chat, and do it again.";
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Phase {
     Ready,
@@ -35,7 +38,7 @@ pub(crate) struct Send {
     pub(crate) content: Content,
     phase: Phase,
     /// Whether an earlier attempt may have been stored (SPEC W-PUB-13).
-    may_be_stored: bool,
+    pub(crate) may_be_stored: bool,
     /// Position at which it ended when it was first sent on this connection ([`crate::uplink::Uplink::position`]), or
     /// 0 if it has not been sent.
     position: u64,

@@ -51,6 +51,8 @@ pub struct SavedState {
     pub sends: Vec<SavedSend>,
     /// Read marks that the server has not confirmed.
     pub marks: Vec<(ChannelId, Mark)>,
+    /// Epoch of the last session, to which the numbers in `sends` and `marks` belong.
+    pub epoch: Option<Epoch>,
 }
 
 impl Default for SavedState {
@@ -63,6 +65,7 @@ impl Default for SavedState {
             cursors: Vec::new(),
             sends: Vec::new(),
             marks: Vec::new(),
+            epoch: None,
         }
     }
 }

@@ -45,6 +45,8 @@ pub(crate) async fn parts(
         saved = SavedState {
             next_client_msg_id: contents.next_id,
             sends: contents.sends,
+            epoch: saved.epoch.or(contents.epoch),
+            marks: saved.marks,
             ..SavedState::default()
         };
         lists.push(GatewayList::from_json(&contents.gateways));

@@ -74,6 +74,8 @@ pub(crate) struct Contents {
     /// Sorted by id, all below `next_id`.
     pub(crate) sends: Vec<SavedSend>,
     pub(crate) gateways: String,
+    /// That of the last session.
+    pub(crate) epoch: Option<Epoch>,
 }
 
 /// A part of a commit.

@@ -20,7 +20,7 @@ use tokio::sync::mpsc;
 use super::{CacheLimits, Cached, CachedEvent, Change, Contents, Job, Reply, StoreError};
 
 /// `application_id` of the file: "Thr" and the version of the schema.
-const FORMAT: i32 = 0x5468_7201;
+const FORMAT: i32 = 0x5468_7202;
 
 /// Erased text must leave the file. So deleted rows are overwritten, and there is no write-ahead log, which would keep old
 /// pages. The exclusive lock is held from the first transaction on.
@@ -30,8 +30,8 @@ const SETTINGS: &str =
 
 /// The row ids of `events` and `cursors` rise with each write, so the lowest are the first to evict.
 const SCHEMA: &str = "
-    CREATE TABLE device (user BLOB, device INTEGER, next_id INTEGER NOT NULL, gateways TEXT NOT NULL) STRICT;
-    INSERT INTO device VALUES (NULL, NULL, 0, '');
+    CREATE TABLE device (user BLOB, device INTEGER, next_id INTEGER NOT NULL, gateways TEXT NOT NULL, epoch INTEGER) STRICT;
+    INSERT INTO device VALUES (NULL, NULL, 0, '', NULL);
     CREATE TABLE sends (id INTEGER PRIMARY KEY, channel BLOB NOT NULL, kind INTEGER NOT NULL,
         attributes BLOB NOT NULL, body BLOB NOT NULL, answered INTEGER NOT NULL) STRICT;
     CREATE INDEX sends_of_channel ON sends (channel, id);
@@ -108,16 +108,18 @@ pub(crate) fn open_file(path: &Path, format: i32, schema: &str) -> Result<Connec
 }
 
 fn load(db: &Connection) -> Result<Contents> {
-    let mut contents = db.query_row("SELECT user, device, next_id, gateways FROM device", [], |row| {
-        let owner = Option::zip(row.get(0)?, row.get::<_, Option<i64>>(1)?);
-        let owner = owner.map(|(user, device)| (UserId(user), DeviceId(device as u64)));
-        Ok(Contents {
-            owner,
-            next_id: ClientMsgId(number(row, 2)?),
-            sends: Vec::new(),
-            gateways: row.get(3)?,
-        })
-    })?;
+    let mut contents =
+        db.query_row("SELECT user, device, next_id, gateways, epoch FROM device", [], |row| {
+            let owner = Option::zip(row.get(0)?, row.get::<_, Option<i64>>(1)?);
+            let owner = owner.map(|(user, device)| (UserId(user), DeviceId(device as u64)));
+            Ok(Contents {
+                owner,
+                next_id: ClientMsgId(number(row, 2)?),
+                sends: Vec::new(),
+                gateways: row.get(3)?,
+                epoch: row.get::<_, Option<i64>>(4)?.map(|epoch| Epoch(epoch as u64)),
+            })
+        })?;
     let mut query =
         db.prepare("SELECT id, channel, kind, attributes, body, answered FROM sends ORDER BY id")?;
     let sends = query.query_map([], |row| {
@@ -172,8 +174,8 @@ fn commit(db: &mut Connection, changes: &[Change], limits: CacheLimits) -> Resul
 fn apply(db: &Connection, change: &Change, limits: CacheLimits) -> Result<()> {
     match change {
         Change::Session { owner: (user, device), epoch, next_id } => {
-            let values = params![user.0, device.0 as i64, next_id.0 as i64];
-            db.execute("UPDATE device SET user = ?, device = ?, next_id = ?", values)?;
+            let values = params![user.0, device.0 as i64, next_id.0 as i64, epoch.0 as i64];
+            db.execute("UPDATE device SET user = ?, device = ?, next_id = ?, epoch = ?", values)?;
             // The cursors stay, so that the next subscription reports the reset.
             let stale = "DELETE FROM events WHERE channel IN (SELECT channel FROM cursors WHERE epoch != ?)";
             db.execute(stale, [epoch.0 as i64])?;

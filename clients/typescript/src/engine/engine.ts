@@ -378,6 +378,7 @@ export class Engine implements Session, Backend {
     this.store?.change("meta", meta);
     this.#requests.repeat();
     this.owedSince = 0;
+    if (this.epoch && this.epoch !== epoch) this.sender.dropReferences();
     this.sender.repeat();
     this.enter(epoch);
     this.flush();

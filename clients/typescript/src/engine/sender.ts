@@ -6,7 +6,8 @@ import { OUTCOMES_MAX, RENUMBERED_MAX, SAVE_AGAIN_MS, SENDS_MAX, WINDOW_MAX } fr
 import type { Connection } from "../connection/connection.js";
 import { Code, RuleNo } from "../wire/codes.js";
 import type { Attributes, Fields } from "../wire/frames.js";
-import { isEncrypted, Kind } from "../wire/values.js";
+import { Attribute, isEncrypted, Kind } from "../wire/values.js";
+import { numberIn } from "./changes.js";
 import type { Chan } from "./channel.js";
 import type { Meta } from "./engine.js";
 import { isOpen, type Send } from "./outbox.js";
@@ -124,7 +125,7 @@ export class Sender {
       if (this.#host.isClosed) return;
     }
     if (state === "new") return;
-    for (const send of sends) send.state = "ready";
+    for (const send of sends.filter(isOpen)) send.state = "ready";
     this.#host.pump();
   }
 
@@ -143,6 +144,24 @@ export class Sender {
         this.#host.store?.change(keyOf(send), send);
       }
     }
+  }
+
+  /** Gives up what names an event by its number, which a restore may have given to another one (W-RST-4). */
+  dropReferences(): void {
+    const error = failure("stale_epoch", "the server was restored; look at the chat, and do this again", "give up");
+    const names = [Attribute.Target, Attribute.ReplyTo, Attribute.Thread];
+    for (const chan of this.#channels) {
+      for (const send of chan.outbox.repeat().filter(isOpen)) {
+        if (names.some((id) => numberIn(send.attributes, id))) this.#giveUp(chan, send, error, send.tried);
+      }
+    }
+  }
+
+  #giveUp(chan: Chan, send: Send, error: Failure, isUnknown: boolean): void {
+    this.#finish(chan, send, { outcome: isUnknown ? "unknown" : "rejected", error: (send.error = error) });
+    if (send.type !== Kind.Message)
+      this.discard(chan, send.key); // the screen shows the message without this change
+    else this.#host.store?.change(keyOf(send), send);
   }
 
   /** Sends what is due, at most `slots` messages. Returns when to call this again. */
@@ -194,11 +213,8 @@ export class Sender {
     // A proxy may have repeated an HTTP request, whose first copy was stored.
     const isLost = isPassed && !(isForgotten && this.#host.connection.isPolling);
     if (isPassed && this.#renumber(chan, send, isLost)) return;
-    send.error = isPassed ? failure(MISCONFIGURED, "another program sends as this device", "give up") : refusal(frame);
-    this.#finish(chan, send, { outcome: isForgotten && !isLost ? "unknown" : "rejected", error: send.error });
-    if (send.type !== Kind.Message)
-      this.discard(chan, send.key); // the screen shows the message without this change
-    else this.#host.store?.change(keyOf(send), send);
+    const error = isPassed ? failure(MISCONFIGURED, "another program sends as this device", "give up") : refusal(frame);
+    this.#giveUp(chan, send, error, isForgotten && !isLost);
   }
 
   /**

@@ -155,6 +155,8 @@ pub struct Client {
     requests: Requests,
     inbox: Inbox,
     marks: Marks,
+    /// Epoch of the last session, or 0 before the first.
+    last_epoch: Epoch,
     hints: Hints,
     next_client_msg_id: ClientMsgId,
     sends: usize,
@@ -162,7 +164,7 @@ pub struct Client {
     outputs: Lazy<VecDeque<Output>>,
 }
 
-const _: () = assert!(size_of::<Client>() <= 648, "a load generator has 1 KB for each session");
+const _: () = assert!(size_of::<Client>() <= 656, "a load generator has 1 KB for each session");
 
 impl Client {
     /// Creates a client that connects immediately. On a real network, `seed` must be unpredictable, because WebSocket
@@ -204,6 +206,7 @@ impl Client {
                 tries: 0,
             },
             marks: Marks::default(),
+            last_epoch: saved.epoch.unwrap_or(Epoch(0)),
             hints: Hints::default(),
             next_client_msg_id: saved.next_client_msg_id,
             sends: 0,
@@ -400,6 +403,7 @@ impl Client {
             user_seq: self.inbox.user_seq,
             inbox_epoch: self.inbox.epoch,
             marks: self.marks.iter().collect(),
+            epoch: Some(self.last_epoch).filter(|epoch| epoch.0 != 0),
             ..SavedState::default()
         };
         for (&channel, state) in self.channels.iter() {

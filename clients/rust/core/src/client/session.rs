@@ -18,6 +18,8 @@ use crate::endpoint::{Endpoint, Scheme};
 use crate::event::{ClientEvent, Output, Reason, Session};
 use crate::hints::Hints;
 use crate::limits::OPEN_MAX;
+use crate::marks::Marks;
+use crate::outbox::RESTORED;
 use crate::uplink::Uplink;
 
 /// The protocol version this client speaks.
@@ -186,7 +188,25 @@ impl Client {
             epoch: welcome.epoch,
             time_ms: welcome.time_ms,
         }));
+        if ![Epoch(0), welcome.epoch].contains(&core::mem::replace(&mut self.last_epoch, welcome.epoch)) {
+            self.drop_references();
+        }
         Ok(())
+    }
+
+    /// Gives up the marks and sends that name events of an earlier history (SPEC W-RST-4).
+    fn drop_references(&mut self) {
+        self.marks = Marks::default();
+        let mut stale = Vec::new();
+        for (&channel, state) in self.channels.iter() {
+            let sends = state.outbox().iter().filter(|send| send.content.attributes.as_ref().names_event());
+            stale.extend(sends.map(|send| (channel, send.id, send.may_be_stored)));
+        }
+        for (channel, client_msg_id, may_be_stored) in stale {
+            self.remove_send(channel, client_msg_id);
+            let code = if may_be_stored { Code::UNKNOWN_OUTCOME } else { Code::STALE_EPOCH };
+            self.emit(ClientEvent::SendFailed { channel, client_msg_id, code, detail: RESTORED.into() });
+        }
     }
 
     /// Handles GOAWAY: leaves at a random time in the first three quarters of the grace period, so that the sessions

@@ -267,6 +267,28 @@ fn a_new_epoch_starts_the_channel_over() {
     assert_eq!(world.client.saved_state().cursors[0].1.epoch, Some(Epoch(2)));
 }
 
+/// SPEC W-RST-4.
+#[test]
+fn a_new_epoch_ends_the_marks_and_sends_that_name_events() {
+    for (epoch, is_restored) in [(Epoch(1), false), (Epoch(2), true)] {
+        let mut world = connected(STREAM, 54);
+        (0..3).for_each(|_| world.server.append(channel(1), "x"));
+        world.client.pause(world.now);
+        mark_read(&mut world, 1, 3);
+        for content in [Content::deletion(Seq(3)), Content::from("plain")] {
+            world.client.publish(world.now, channel(1), content).expect("room");
+        }
+        world.server.epoch = epoch;
+        world.client.resume(world.now);
+        world.run_for(10 * SECOND);
+        let failed = world.count(|it| matches!(it, ClientEvent::SendFailed { code: Code::STALE_EPOCH, .. }));
+        let stored = world.count(|it| matches!(it, ClientEvent::Acked { .. }));
+        let expected = if is_restored { (1, 1, 0) } else { (0, 2, 1) };
+        assert_eq!((failed, stored, reads(&world)), expected);
+        assert_eq!(world.client.saved_state().epoch, Some(epoch));
+    }
+}
+
 #[test]
 fn lagged_all_syncs_the_inbox_and_repairs_the_channels() {
     let mut world = connected(STREAM, 11);
