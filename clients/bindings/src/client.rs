@@ -15,7 +15,7 @@ use crate::error::{Result, ThrongError, id};
 use crate::folder::Folder;
 use crate::handle::Handle;
 use crate::limits::{BACKGROUND_WAIT, TOKEN_TIME_MAX, TOKEN_WAIT};
-use crate::list::ChatList;
+use crate::list::{ChatList, review_rows};
 use crate::options::Options;
 use crate::people::Person;
 use crate::runtime::{self, random};
@@ -78,7 +78,18 @@ async fn enter(options: Options, path: &str, mut body: Value) -> Result<Arc<Clie
     let answer = http.ask("", Method::POST, path, Some(&body)).await??;
     let login = Login::of_answer(&answer)
         .ok_or_else(|| ThrongError::unavailable("The server's answer is no login."))?;
-    Ok(Arc::new(Client(Handle::open(options, folder, login, None).await?)))
+    start(options, folder, login, None).await
+}
+
+async fn start(
+    options: Options,
+    folder: Folder,
+    login: Login,
+    source: Option<Arc<dyn TokenSource>>,
+) -> Result<Arc<Client>> {
+    let handle = Handle::open(options, folder, login, source).await?;
+    handle.session.spawn(review_rows(Arc::clone(&handle.session), Arc::downgrade(&handle.lists)))?;
+    Ok(Arc::new(Client(handle)))
 }
 
 /// Takes over a login that the app has made itself, such as through single sign-on. `answer` is the JSON that the server returned.
@@ -90,7 +101,7 @@ pub async fn with_login(options: Options, answer: String) -> Result<Arc<Client>>
             ThrongError::invalid("This is no login. Pass the whole answer, with its tokens and profile.")
         })?;
         let folder = empty_folder(&options.folder)?;
-        Ok(Arc::new(Client(Handle::open(options, folder, login, None).await?)))
+        start(options, folder, login, None).await
     })
     .await
 }
@@ -106,7 +117,7 @@ pub async fn resume(options: Options) -> Result<Option<Arc<Client>>> {
                 "The folder belongs to a user of a backend. Call connect with a token source.",
             ));
         }
-        Ok(Some(Arc::new(Client(Handle::open(options, folder, login, None).await?))))
+        start(options, folder, login, None).await.map(Some)
     })
     .await
 }
@@ -135,7 +146,7 @@ pub async fn connect(options: Options, subject: String, tokens: Arc<dyn TokenSou
             Err(error) if !has_token || matches!(error, ThrongError::Invalid { .. }) => return Err(error),
             Ok(()) | Err(_) => {}
         }
-        Ok(Arc::new(Client(Handle::open(options, folder, login, Some(tokens)).await?)))
+        start(options, folder, login, Some(tokens)).await
     })
     .await
 }

@@ -18,6 +18,8 @@ pub(crate) struct Handle {
     pub(crate) session: Arc<Session>,
     pub(crate) outbox: Arc<Outbox>,
     pub(crate) feeds: Arc<Feeds>,
+    /// Each open list of chats has a clone.
+    pub(crate) lists: Arc<()>,
     /// The files that are being downloaded, by their ids.
     downloads: Mutex<HashMap<String, Weak<Turn>>>,
 }
@@ -39,7 +41,7 @@ impl Handle {
         let feeds = Arc::<Feeds>::default();
         session.spawn(crate::feed::review_copies(Arc::clone(&session), Arc::clone(&feeds)))?;
         let outbox = Outbox::open(&session).inspect_err(|error| session.end(error.clone()))?;
-        Ok(Arc::new(Self { session, outbox, feeds, downloads: Mutex::default() }))
+        Ok(Arc::new(Self { session, outbox, feeds, lists: Arc::default(), downloads: Mutex::default() }))
     }
 
     /// Returns the lock for downloads of a file. Without it, two downloads into one folder would write to the same partial file.

@@ -43,6 +43,9 @@ pub(crate) const SAVE_AFTER: Duration = Duration::from_secs(1);
 /// Minimum time between two requests for the list of chats.
 pub(crate) const LIST_REFRESH: Duration = Duration::from_secs(1);
 
+/// The same while no list is open, and only its copy in the folder is kept up to date.
+pub(crate) const CLOSED_LIST_REFRESH: Duration = Duration::from_secs(15);
+
 /// The inbox learns of an event after the sessions do, so the list is loaded once more this long after a change.
 pub(crate) const INBOX_LAG: Duration = Duration::from_secs(2);
 

@@ -1,7 +1,7 @@
 //! The list of chats.
 
 use std::collections::HashMap;
-use std::sync::Arc;
+use std::sync::{Arc, Weak};
 
 use futures_util::future::try_join_all;
 use serde::{Deserialize, Serialize};
@@ -13,10 +13,12 @@ use tokio::time::{Instant, sleep_until};
 
 use crate::error::{Result, ThrongError, id};
 use crate::handle::Handle;
-use crate::limits::{INBOX_LAG, LIST_REFRESH, LIST_ROWS_MAX, PAGES_AT_ONCE, PREVIEW_CHARS, PREVIEW_EVENTS};
+use crate::limits::{
+    CLOSED_LIST_REFRESH, INBOX_LAG, LIST_REFRESH, LIST_ROWS_MAX, PAGES_AT_ONCE, PREVIEW_CHARS, PREVIEW_EVENTS,
+};
 use crate::people::Person;
 use crate::runtime::{Task, lock};
-use crate::session::Session;
+use crate::session::{Marks, Session};
 
 /// The key of the first rows in the folder.
 const CHATS: &str = "chats";
@@ -34,6 +36,8 @@ pub struct ChatRow {
     pub preview: String,
     /// When the newest event was stored, in Unix milliseconds.
     pub time_ms: u64,
+    /// The `seq` of the newest event.
+    pub head: u64,
     pub unread: u64,
     /// Unread messages that mention the user.
     pub mentions: u64,
@@ -57,10 +61,11 @@ pub struct ChatListState {
 /// A stream of the list of chats.
 #[derive(uniffi::Object)]
 pub struct ChatList {
-    states: Mutex<watch::Receiver<ChatListState>>,
+    states: Mutex<(watch::Receiver<ChatListState>, watch::Receiver<Marks>)>,
     more: Arc<Notify>,
     _task: Task,
     _handle: Arc<Handle>,
+    _open: Arc<()>,
 }
 
 #[uniffi::export]
@@ -68,9 +73,18 @@ impl ChatList {
     /// The first call returns the current state, and later calls wait for a change. A slow reader skips states. Once the client has
     /// ended, this returns nothing.
     pub async fn next(&self) -> Option<ChatListState> {
-        let mut states = self.states.lock().await;
-        states.changed().await.ok()?;
-        Some(states.borrow_and_update().clone())
+        let (states, marks) = &mut *self.states.lock().await;
+        tokio::select! {
+            biased;
+            changed = states.changed() => changed.ok()?,
+            _ = marks.changed() => {}
+        }
+        let mut state = states.borrow_and_update().clone();
+        let marks = marks.borrow_and_update();
+        for row in state.rows.iter_mut().filter(|row| marks.cover(&row.id, row.head)) {
+            (row.unread, row.mentions) = (0, 0);
+        }
+        Some(state)
     }
 
     /// Adds the next 50 chats.
@@ -82,28 +96,31 @@ impl ChatList {
 impl ChatList {
     pub(crate) fn open(handle: Arc<Handle>) -> Result<Arc<Self>> {
         let session = &handle.session;
-        let saved: Vec<ChatRow> = session.folder.get(CHATS).ok().flatten().unwrap_or_default(); // it is only a copy
-        let rows = saved.clone();
-        let (state, mut states) = watch::channel(ChatListState {
-            rows,
-            requests: Vec::new(),
-            has_more: false,
-            is_loading: true,
-            error: None,
-        });
+        let loader = Loader::new(session);
+        let mut states = loader.state.subscribe();
         states.mark_changed();
+        let states = Mutex::new((states, session.marks.subscribe()));
         let more = Arc::new(Notify::new());
-        let loader = Loader {
-            session: Arc::clone(session),
-            state,
-            next: None,
-            is_loaded: false,
-            saved,
-            named: Default::default(),
-            previews: Default::default(),
-        };
         let _task = session.spawn_owned(loader.run(Arc::clone(&more)))?;
-        Ok(Arc::new(Self { states: states.into(), more, _task, _handle: handle }))
+        Ok(Arc::new(Self { states, more, _task, _open: Arc::clone(&handle.lists), _handle: handle }))
+    }
+}
+
+/// Keeps the rows in the folder up to date while no list is open, because they may show what was deleted. Each open list has a
+/// clone of `lists`, and so has the handle.
+pub(crate) async fn review_rows(session: Arc<Session>, lists: Weak<()>) -> Result<()> {
+    let mut changes = session.inbox.subscribe();
+    let mut previews = Default::default();
+    loop {
+        let _ = changes.recv().await;
+        tokio::time::sleep(INBOX_LAG).await;
+        changes = changes.resubscribe();
+        let mut loader = Loader { previews, ..Loader::new(&session) };
+        if lists.strong_count() == 1 && !loader.saved.is_empty() {
+            while !loader.load(None).await {}
+            tokio::time::sleep(CLOSED_LIST_REFRESH).await;
+        }
+        previews = loader.previews;
     }
 }
 
@@ -154,19 +171,39 @@ struct Loader {
     state: watch::Sender<ChatListState>,
     /// The cursor after the last row.
     next: Option<String>,
-    is_loaded: bool,
+    /// The epoch of the rows, unless they come from the folder or have to be replaced.
+    loaded_in: Option<u64>,
     /// The rows that are stored in the folder.
     saved: Vec<ChatRow>,
     /// The newest event of each request at the time when its name was loaded.
     named: std::sync::Mutex<HashMap<String, u64>>,
-    /// The previews that have taken a request, each with the newest event of its chat at that time.
-    previews: std::sync::Mutex<HashMap<ChannelId, (Seq, Option<Preview>)>>,
+    /// The previews that have taken a request.
+    previews: std::sync::Mutex<HashMap<ChannelId, (Newest, Option<Preview>)>>,
 }
+
+/// The number and the time of a chat's newest event.
+type Newest = (u64, u64);
 
 /// The number and the text of a message.
 type Preview = (Seq, String);
 
 impl Loader {
+    fn new(session: &Arc<Session>) -> Self {
+        let saved: Vec<ChatRow> = session.folder.get(CHATS).ok().flatten().unwrap_or_default(); // it is only a copy
+        let rows = saved.clone();
+        let state =
+            ChatListState { rows, requests: Vec::new(), has_more: false, is_loading: true, error: None };
+        Self {
+            session: Arc::clone(session),
+            state: watch::Sender::new(state),
+            next: None,
+            loaded_in: None,
+            saved,
+            named: Default::default(),
+            previews: Default::default(),
+        }
+    }
+
     async fn run(mut self, more: Arc<Notify>) -> Result<()> {
         let mut changes = self.session.inbox.subscribe();
         let mut refresh_at = Some(Instant::now());
@@ -186,7 +223,7 @@ impl Loader {
                     self.state.send_modify(|state| state.is_loading = true);
                     // After a restore, the cursor is refused.
                     if !self.load(self.next.clone()).await {
-                        (self.is_loaded, refresh_at) = (false, Some(earliest));
+                        (self.loaded_in, refresh_at) = (None, Some(earliest));
                     }
                 }
                 change = changes.recv() => {
@@ -234,14 +271,14 @@ impl Loader {
             let joins = page.last().is_some_and(|last| {
                 rows.iter().any(|row| (&row.id, row.time_ms) == (&last.id, last.time_ms))
             });
-            if !self.is_loaded || !joins || next.is_none() {
+            if self.loaded_in != Some(self.session.epoch()) || !joins || next.is_none() {
                 (rows, self.next) = (Vec::new(), next);
             }
             rows.retain(|known| page.iter().all(|row| row.id != known.id));
             rows.splice(..0, page);
         }
         newest_first(&mut rows);
-        self.is_loaded = true;
+        self.loaded_in = Some(self.session.epoch());
         self.next.take_if(|_| rows.len() >= LIST_ROWS_MAX);
         rows.truncate(LIST_ROWS_MAX);
         let new =
@@ -311,6 +348,7 @@ impl Loader {
             is_encrypted: channel.is_encrypted(),
             preview: preview.chars().take(PREVIEW_CHARS).collect(),
             time_ms: item.newest.map_or(0, |newest| newest.ts),
+            head: item.head,
             unread: item.unread,
             mentions: item.mentions,
             is_archived: item.archived,
@@ -324,8 +362,9 @@ impl Loader {
         if let Some(message) = events.rfind(is_message) {
             return Some((Seq(message.seq), message.text.clone().unwrap_or_default()));
         }
-        let head = Seq(item.newest.as_ref().filter(|_| item.events.is_empty())?.seq);
-        if let Some((_, known)) = lock(&self.previews).get(&channel).filter(|(of, _)| *of == head) {
+        let newest = item.newest.as_ref().filter(|_| item.events.is_empty()).map(|it| (it.seq, it.ts))?;
+        let head = Seq(newest.0);
+        if let Some((_, known)) = lock(&self.previews).get(&channel).filter(|(of, _)| *of == newest) {
             return known.clone();
         }
         let fetch = |after| {
@@ -348,7 +387,7 @@ impl Loader {
         if previews.len() >= LIST_ROWS_MAX {
             previews.clear();
         }
-        previews.insert(channel, (head, preview.clone()));
+        previews.insert(channel, (newest, preview.clone()));
         preview
     }
 
@@ -379,7 +418,7 @@ fn apply(entry: &SyncEntry, rows: &mut Vec<ChatRow>) -> bool {
     }
     let Some(row) = rows.iter_mut().find(|row| row.id == id) else { return false };
     let old = row.clone();
-    (row.unread, row.mentions) = (entry.unread(), entry.mentions);
+    (row.head, row.unread, row.mentions) = (entry.head.0, entry.unread(), entry.mentions);
     row.is_archived = entry.flags.is_archived;
     *row != old
 }

@@ -56,7 +56,7 @@ impl Timeline {
         let Reader { loaded, outbox, last } = &mut *self.reader.lock().await;
         loop {
             outbox.mark_unchanged();
-            let Loaded { messages, mark, own, has_older, is_loading, error } =
+            let Loaded { messages, mark, own, has_older, is_loading, error, .. } =
                 loaded.borrow_and_update().clone();
             let unsent = self.handle.outbox.unsent(self.channel, mark.seq.0, own.0);
             let state = Some(TimelineState { messages, unsent, has_older, is_loading, error });
@@ -79,10 +79,10 @@ impl Timeline {
     /// Marks the chat as read through its newest loaded event, on all devices of the user.
     pub async fn mark_read(&self) -> Result<()> {
         let channel = self.channel;
-        let mark = self.feed.loaded.borrow().mark;
+        let Loaded { mark, epoch, .. } = *self.feed.loaded.borrow();
         if mark.seq.0 == 0 {
             return Ok(());
         }
-        self.handle.run(|session| async move { session.mark_read(channel, mark).await }).await
+        self.handle.run(|session| async move { session.mark_read(channel, mark, epoch).await }).await
     }
 }

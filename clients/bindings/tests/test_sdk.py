@@ -456,6 +456,57 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
             state = await until(await chat.timeline(), lambda state: "last" in texts(state) and not state.unsent)
             self.assertEqual(texts(state), ["same", "same", "last"])
 
+    async def test_nothing_from_before_a_restore_names_an_event_after_it(self):
+        for restarts in (False, True):
+            node = Node(self)
+            options = self.options(node.url)
+            ada, ben = await self.person(options), await self.person(self.options(node.url))
+            chat = await ada.create_group("Team", [ben.user()])
+            theirs = ben.chat(chat.id())
+            node.back_up()
+            await theirs.send("lost")
+            timeline = await chat.timeline()
+            seq = (await until(timeline, lambda state: texts(state))).messages[-1].seq
+            await ada.go_to_background()
+            await timeline.mark_read(), await chat.delete(seq)
+            reply = await chat.send_draft(Draft(text="reply", reply_to=seq))
+            if restarts:
+                await ada.shut_down()
+            node.restore()
+            await theirs.send("new")
+            self.assertEqual((await shown(theirs, "new")).seq, seq)
+            if restarts:
+                ada = await throng.resume(options)
+                self.addAsyncCleanup(ada.shut_down)
+                chat = ada.chat(chat.id())
+            await ada.return_to_foreground()
+            timeline = await chat.timeline()
+            state = await until(timeline, lambda state: texts(state) == ["new"] and all(it.failure for it in state.unsent))
+            self.assertEqual([it.failure.code for it in state.unsent], ["stale_epoch"] * 2)
+            await chat.retry(reply)
+            state = await until(timeline, lambda state: texts(state) == ["new", "reply"])
+            self.assertIsNone(state.messages[-1].reply_to)
+            state = await until(await ada.chats(), lambda state: not state.is_loading and state.rows[0].preview == "reply")
+            self.assertEqual(state.rows[0].unread, 1)
+
+    async def test_a_restore_replaces_the_rows_of_a_long_list_and_the_saved_timelines(self):
+        node = Node(self, THRONG_LIMITS__PER_PERSON="false")
+        options = self.options(node.url)
+        ada = await self.person(options)
+        groups = [await ada.create_group(str(number), []) for number in range(60)]
+        node.back_up()
+        await groups[0].send("lost words")
+        await shown(groups[0], "lost words")
+        chats = await ada.chats()
+        await until(chats, lambda state: state.rows and state.rows[0].preview == "lost words")
+        chats.load_more()
+        await until(chats, lambda state: len(state.rows) == 60)
+        node.restore()
+        await until(chats, lambda state: not any(row.preview for row in state.rows))
+        async with asyncio.timeout(60):
+            while b"lost words" in Path(options.folder, "throng/app.db").read_bytes():
+                await asyncio.sleep(0.1)
+
     async def test_a_full_quota_fails_its_message_and_later_ones_are_sent(self):
         ada = await self.person(self.options(Node(self, THRONG_MEDIA__USER_MB_MAX="1").url))
         chat = await ada.create_group("Notes", [])
@@ -512,7 +563,10 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
         await until(timeline, lambda state: "news" in texts(state) and not state.is_loading)
         await ada.shut_down()
         offline = await throng.resume(Options(url="http://127.0.0.1:1", folder=options.folder))
+        chats = await offline.chats()
+        await until(chats, lambda state: state.rows[0].unread == 1)
         await (await offline.chat(chat.id()).timeline()).mark_read()
+        await until(chats, lambda state: state.rows[0].unread == 0)
         await offline.shut_down()
         ada = await throng.resume(options)
         await until(await ada.chats(), lambda state: not state.is_loading and state.rows[0].unread == 0)
@@ -582,6 +636,8 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
             chat = await ada.create_group("Secret", [ben.user()], encrypted)
             await chat.send(f"kept {encrypted}"), await chat.send(text)
             seq = (await shown(ben.chat(chat.id()), text)).seq
+            if not encrypted:  # the saved list has it too
+                await until(await ben.chats(), lambda state: state.rows and state.rows[0].preview == text)
             async with asyncio.timeout(60):
                 while not has(text):
                     await asyncio.sleep(0.1)

@@ -33,6 +33,8 @@ pub(crate) struct Loaded {
     pub(crate) messages: Vec<Message>,
     /// The newest event that the messages reflect.
     pub(crate) mark: Mark,
+    /// The history to which the numbers belong.
+    pub(crate) epoch: u64,
     /// The newest event from the outbox of this device.
     pub(crate) own: Seq,
     pub(crate) has_older: bool,
@@ -57,10 +59,16 @@ impl Feeds {
         if let Some(feed) = feeds.get(&channel).and_then(Weak::upgrade) {
             return Ok(feed);
         }
-        let Saved { own, seq, count, messages } = Saved::of(session, channel).unwrap_or_default();
+        let Saved { own, seq, count, epoch, messages } = Saved::of(session, channel).unwrap_or_default();
         let mark = Mark { seq: Seq(seq), messages: count };
-        let (shown, loaded) =
-            watch::channel(Loaded { messages, mark, own: Seq(own), is_loading: true, ..Loaded::default() });
+        let (shown, loaded) = watch::channel(Loaded {
+            messages,
+            mark,
+            epoch,
+            own: Seq(own),
+            is_loading: true,
+            ..Loaded::default()
+        });
         let older = Arc::new(Notify::new());
         let _task =
             session.spawn_owned(follow(Arc::clone(session), channel, Arc::new(shown), Arc::clone(&older)))?;
@@ -83,6 +91,7 @@ struct Saved {
     /// The newest event that the messages reflect, and the number of messages through it.
     seq: u64,
     count: u64,
+    epoch: u64,
     messages: Vec<Message>,
 }
 
@@ -92,14 +101,18 @@ impl Saved {
     }
 }
 
-/// Replaces the copies that may show what was deleted: those of chats that have had other events than new messages. The copy of a
-/// chat that the user has left is deleted. A copy changes otherwise only while its timeline is open.
+/// Replaces the copies that may show what was deleted: those of chats that have had other events than new messages, and all after a
+/// restore. The copy of a chat that the user has left is deleted. A copy changes otherwise only while its timeline is open.
 pub(crate) async fn review_copies(session: Arc<Session>, feeds: Arc<Feeds>) -> Result<()> {
     let mut changes = session.inbox.subscribe();
     let mut cursor = UserSeq(0);
+    let mut epoch = 0;
+    let mut outdated = Vec::new();
     loop {
         let review = async {
-            let mut outdated = Vec::new();
+            if core::mem::replace(&mut epoch, session.epoch()) != epoch {
+                cursor = UserSeq(0);
+            }
             loop {
                 let page = session.client.sync(core::mem::take(&mut cursor)).await?;
                 for entry in page.entries.iter().filter(|entry| is_outdated(&session, &feeds, entry)) {
@@ -111,9 +124,10 @@ pub(crate) async fn review_copies(session: Arc<Session>, feeds: Arc<Feeds>) -> R
                     break;
                 }
             }
-            for channel in outdated.into_iter().rev() {
+            while let Some(&channel) = outdated.last() {
                 // The window saves its messages when it is dropped. After a failure, the chat has no copy until it is opened.
                 let _ = Window::read(&session, channel, &Arc::default()).await;
+                outdated.pop();
             }
             Ok(())
         };
@@ -127,7 +141,9 @@ pub(crate) async fn review_copies(session: Arc<Session>, feeds: Arc<Feeds>) -> R
 
 fn is_outdated(session: &Session, feeds: &Feeds, entry: &SyncEntry) -> bool {
     let has_changes = |saved: Saved| {
-        entry.head.0 > saved.seq && Some(entry.head.0 - saved.seq) != entry.messages.checked_sub(saved.count)
+        let events = entry.head.0.saturating_sub(saved.seq);
+        saved.epoch != session.epoch()
+            || (events > 0 && Some(events) != entry.messages.checked_sub(saved.count))
     };
     Saved::of(session, entry.channel)
         .is_some_and(|saved| entry.has_left || (has_changes(saved) && !feeds.is_current(entry.channel)))
@@ -190,6 +206,7 @@ struct Window {
     /// The event before the oldest one that the server has.
     floor: Seq,
     mark: Mark,
+    epoch: u64,
     own: Seq,
     /// The number of lines beyond which the oldest are dropped.
     size: usize,
@@ -212,6 +229,7 @@ impl Window {
         channel: ChannelId,
         shown: &Arc<watch::Sender<Loaded>>,
     ) -> Result<(Self, Seq)> {
+        let epoch = session.epoch();
         let head = session.head(channel).await?;
         let mut window = Self {
             session: Arc::clone(session),
@@ -223,6 +241,7 @@ impl Window {
             start: head,
             floor: Seq(0),
             mark: Mark::default(),
+            epoch,
             own: Seq(0),
             size: TIMELINE_SIZE,
             save_at: None,
@@ -289,10 +308,11 @@ impl Window {
             self.start = seq;
         }
         let messages = self.lines.values().map(|line| line.message.clone()).collect();
-        let Self { mark, own, .. } = *self;
+        let Self { mark, epoch, own, .. } = *self;
         self.shown.send_replace(Loaded {
             messages,
             mark,
+            epoch,
             own,
             has_older: self.has_older(),
             is_loading: false,
@@ -305,9 +325,9 @@ impl Window {
         let loaded = self.shown.borrow();
         let newest = &loaded.messages[loaded.messages.len().saturating_sub(TIMELINE_PAGE)..];
         if self.save_at.take().is_some() {
-            let Loaded { own, mark, .. } = *loaded;
+            let Loaded { own, mark, epoch, .. } = *loaded;
             let saved =
-                Saved { own: own.0, seq: mark.seq.0, count: mark.messages, messages: newest.to_vec() };
+                Saved { own: own.0, seq: mark.seq.0, count: mark.messages, epoch, messages: newest.to_vec() };
             let _ = self.session.folder.put(&key(self.channel), &saved); // it is only a copy
         }
     }

@@ -91,6 +91,8 @@ pub(crate) struct Entry {
     text: String,
     reply_to: Option<u64>,
     thread: Option<u64>,
+    /// The history in which the user has seen these events, or 0 before the first session.
+    epoch: u64,
     mentions: Vec<u32>,
     files: Vec<Copy>,
     /// Set once the server may have received the entry. Any event of this device after this one belongs to the entry.
@@ -149,6 +151,7 @@ impl Entry {
             text,
             reply_to,
             thread,
+            epoch: 0,
             mentions,
             files,
             after: None,
@@ -164,6 +167,11 @@ impl Entry {
 
     fn is_waiting(&self) -> bool {
         self.failure.is_none() && self.seq.is_none()
+    }
+
+    /// Whether it names an event of an earlier history (SPEC W-RST-4).
+    fn is_stale(&self, epoch: u64) -> bool {
+        ![0, epoch].contains(&self.epoch) && self.target.or(self.reply_to).or(self.thread).is_some()
     }
 
     /// Whether an event of this device can be this entry. A copy of the folder may be in use elsewhere. Erased and encrypted
@@ -305,6 +313,7 @@ impl Outbox {
                 "The outbox is full. Wait for a connection, or discard failed messages.",
             ));
         }
+        entry.epoch = self.session.epoch();
         let now_us = UNIX_EPOCH.elapsed().unwrap_or_default().as_micros() as u64;
         entry.id = self.entries.borrow().last().map_or(now_us, |last| now_us.max(last.id + 1));
         for (index, Attachment { path: from, as_file }) in files.iter().enumerate() {
@@ -324,7 +333,12 @@ impl Outbox {
     }
 
     pub(crate) fn retry(self: &Arc<Self>, number: u64) -> Result<()> {
-        self.update(number, |entry| entry.failure = None)?;
+        self.update(number, |entry| {
+            entry.failure = None;
+            if entry.is_stale(self.session.epoch()) {
+                (entry.reply_to, entry.thread) = (None, None); // a change has no meaning without its target, and fails again
+            }
+        })?;
         self.send_in(id(&self.get(number)?.channel)?)
     }
 

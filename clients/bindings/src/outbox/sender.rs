@@ -12,7 +12,7 @@
 use std::sync::Arc;
 
 use throng_client::files::{File, Treatment, Upload};
-use throng_client::{Cursor, Error};
+use throng_client::{Cursor, Error, RESTORED};
 use throng_wire::frame::Freshness;
 use throng_wire::{ChannelId, Code, Event, Seq};
 
@@ -103,6 +103,9 @@ impl Sender {
                 Head { seq: seq.0, ts: self.time_of(seq).await? }
             }
         };
+        if entry.is_stale(session.client.saved_state().await?.epoch.unwrap_or_default().0) {
+            return Err(Error::Refused(Code::STALE_EPOCH, RESTORED.into()).into());
+        }
         self.outbox.update(entry.id, |entry| entry.after = Some(head))?;
         if !channel.is_encrypted() {
             let ack = session.client.publish(*channel, content).await?;

@@ -3,7 +3,7 @@
 mod login;
 mod marks;
 
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 
 use throng_client::encryption::{Encryption, FileVault};
@@ -17,11 +17,15 @@ use tokio::task::JoinSet;
 pub use self::login::TokenSource;
 use self::login::Tokens;
 pub(crate) use self::login::{Http, LOGIN, LOGOUT, Login};
+pub(crate) use self::marks::Marks;
 use crate::error::{Result, ThrongError, id};
 use crate::folder::Folder;
 use crate::limits::{INBOX_CHANGES_MAX, RETRY_AFTER, SESSION_WAIT};
 use crate::options::Options;
 use crate::runtime::{Task, lock, without_panic};
+
+/// The key of the epoch of the last session in the folder.
+const EPOCH: &str = "epoch";
 
 /// The state of a client's connection. Messages can be written in every state except `Ended`.
 #[derive(Clone, Debug, PartialEq, uniffi::Enum)]
@@ -60,8 +64,10 @@ pub(crate) struct Session {
     /// A changed row of the inbox, or `None` if some chat has new events.
     pub(crate) inbox: broadcast::Sender<Option<SyncEntry>>,
     pub(crate) is_in_background: AtomicBool,
-    /// The copy in the folder, locked while it is written.
-    marks: tokio::sync::Mutex<marks::Marks>,
+    /// The same as in the folder.
+    pub(crate) marks: watch::Sender<Marks>,
+    storing_marks: tokio::sync::Mutex<()>,
+    epoch: AtomicU64,
     /// `None` once the session has ended.
     tasks: Mutex<Option<JoinSet<()>>>,
     /// The outcome of closing the files.
@@ -83,6 +89,9 @@ impl Session {
         let limits = CacheLimits { channel_events: 0, ..CacheLimits::default() };
         let store = Store::open(folder.file("store.db"), limits).await?;
         of_client.store = Some(store.clone());
+        let marks = Marks::load(&folder)?;
+        of_client.saved = Some(marks.to_state()?);
+        let epoch = folder.get(EPOCH)?.unwrap_or_default();
         let (client, notices) = match login.user.is_empty() {
             true => Client::connect_with_notices(of_client).await?,
             false => Client::start(of_client).await?,
@@ -110,13 +119,14 @@ impl Session {
             occasions: watch::Sender::new(()),
             inbox: broadcast::Sender::new(INBOX_CHANGES_MAX),
             is_in_background: AtomicBool::new(false),
-            marks: Default::default(),
+            marks: watch::Sender::new(marks),
+            storing_marks: Default::default(),
+            epoch: AtomicU64::new(epoch),
             tasks: Mutex::new(Some(JoinSet::new())),
             closed: watch::Sender::new(None),
         });
         session.supply_tokens(token);
         tokio::spawn(Arc::clone(&session).close_at_end());
-        session.load_marks().await.inspect_err(|error| session.end(error.clone()))?;
         session.spawn(Arc::clone(&session).follow(notices))?;
         if has_moved {
             let moved = Arc::clone(&session);
@@ -174,7 +184,7 @@ impl Session {
             let is_paused = self.is_in_background.load(Ordering::Relaxed);
             match notice {
                 // After lost notices, the route says whether there is a connection.
-                Ok(ClientEvent::Connected(_)) | Err(_) => self.connected()?,
+                Ok(ClientEvent::Connected(_)) | Err(_) => self.connected().await?,
                 Ok(ClientEvent::Disconnected { reason: Reason::Paused, .. }) => {
                     self.set_status(if is_paused { Status::Paused } else { Status::Connecting });
                 }
@@ -191,7 +201,7 @@ impl Session {
                 Ok(ClientEvent::Closed { reason }) => return Err(ThrongError::unavailable(reason)),
                 Ok(ClientEvent::Inbox(entry)) => {
                     let _ = self.inbox.send(Some(entry));
-                    let _ = self.review_marks().await; // a mark that stays is only repeated
+                    self.review_marks().await;
                 }
                 Ok(ClientEvent::Moved { .. } | ClientEvent::InboxReset { .. }) => _ = self.inbox.send(None),
                 Ok(_) => {}
@@ -200,7 +210,17 @@ impl Session {
         Ok(())
     }
 
-    fn connected(&self) -> Result<()> {
+    /// The history epoch of the last session, or 0 before the first. After a restore of the server, numbers name other events.
+    pub(crate) fn epoch(&self) -> u64 {
+        self.epoch.load(Ordering::Relaxed)
+    }
+
+    async fn connected(&self) -> Result<()> {
+        let epoch = self.client.saved_state().await?.epoch.unwrap_or_default().0;
+        if self.epoch.swap(epoch, Ordering::Relaxed) != epoch {
+            self.folder.put(EPOCH, &epoch)?;
+            self.review_marks().await;
+        }
         let endpoint = self.client.route().borrow().endpoint.clone();
         let Some(endpoint) = endpoint.filter(|_| self.client.session().is_some()) else { return Ok(()) };
         let mut encryption = lock(&self.encryption);
