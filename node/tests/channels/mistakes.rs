@@ -30,6 +30,7 @@ owner    PATCH {g} {"slow_mode_s": 300000}                   | 86400 | not milli
 owner    PATCH {g} {"listed": true}                          | Only an open channel | class open
 owner    PATCH {d} {"name": "Us"}                            | direct channel | Create a group
 owner    PUT {d}/members/{stranger}                          | direct channel | Create a group
+owner    PUT {g}/members/sub:bob%20                          | "sub:bob " | without a space
 owner    PUT {g}/members/bob                                 | "bob" | sub:SUBJECT
 owner    POST {g}/messages {"body": "hi"}                    | `body` | `text`
 owner    POST {g}/messages {"mentions": ["sub:ann"]}         | mentions[0] | the field `member`

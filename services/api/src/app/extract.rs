@@ -217,6 +217,13 @@ impl App {
     /// Reads the id of a user, or `sub:` and the subject in the user's tokens.
     pub(crate) fn user_id(&self, text: &str) -> Result<UserId, Problem> {
         let subject = text.strip_prefix("sub:").filter(|subject| !subject.is_empty());
+        // HTTP trims the header Throng-User, so a backend would act for another user.
+        if subject.is_some_and(|subject| subject.trim_matches([' ', '\t']) != subject) {
+            return Err(Problem::new(
+                Code::LIMIT,
+                format!("{text:?}: give the subject without a space or a tab at its ends."),
+            ));
+        }
         subject.map(|subject| self.host.user_of(subject)).or_else(|| text.parse().ok()).ok_or_else(|| {
             Problem::new(
                 Code::PROTOCOL,

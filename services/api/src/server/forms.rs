@@ -23,6 +23,9 @@ use crate::limits::{
 /// The id of a channel, a user or a file.
 const ID: &str = "[0-9a-f]{32}";
 
+/// A user named by the subject of their tokens.
+const SUBJECT: &str = r"sub:[^ \t\r\n](.*[^ \t\r\n])?";
+
 /// Base64 consists of these groups, and may end with a shorter one whose spare bits are zero.
 const GROUP: &str = "([A-Za-z0-9+/]{4})";
 const ONE_BYTE: &str = "[A-Za-z0-9+/][AQgw]==";
@@ -51,11 +54,11 @@ fn keywords(form: &str) -> Option<Value> {
         "device-id" => matching("[0-9a-f]{16}"),
         "event-id" => matching("[0-9a-f]{60}"),
         "report-id" => matching("[!-~]+"),
-        "user" => matching(&format!("({ID}|sub:.+)")),
-        "member" => matching(&format!("({ID}|me|sub:.+)")),
+        "user" => matching(&format!("({ID}|{SUBJECT})")),
+        "member" => matching(&format!("({ID}|me|{SUBJECT})")),
         // A header has no control characters, and loses the spaces at its end.
         "acting-user" => except(
-            matching(&format!(r"({ID}|sub:[^\x00-\x1f\x7f]*[^\x00-\x20\x7f])")),
+            matching(&format!(r"({ID}|sub:([^\x00-\x20\x7f][^\x00-\x1f\x7f]*)?[^\x00-\x20\x7f])")),
             &UserId::SERVICE.to_string(),
         ),
         "subject" => except(
