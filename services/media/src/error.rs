@@ -3,7 +3,7 @@
 /// Why an upload or a download has failed.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
-    #[error("there is no such blob")]
+    #[error("the file does not exist, or was deleted with its message")]
     NotFound,
     /// The store has this many bytes of the upload, and the request assumes another number.
     #[error("the upload has {0} bytes")]
