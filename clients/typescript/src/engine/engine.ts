@@ -142,7 +142,10 @@ export class Engine implements Session, Backend {
       this.#labels = new Labels(this, this.rows);
     }
     this.#diagnose = () => diagnose(options.url);
-    const token: ConnectOptions["token"] = async (asked) => (this.#firstScreen.token = await options.token(asked));
+    const token: ConnectOptions["token"] = async (asked) => {
+      const given = await options.token(asked);
+      return (this.#firstScreen.token = typeof given === "string" ? given.trim() : given); // a file ends with a line break
+    };
     this.connection = new Connection({ ...options, token }, this);
     this.loaded = this.#start();
   }
