@@ -41,7 +41,10 @@ impl Chat {
         self.enqueue(entry, Vec::new()).await
     }
 
-    async fn enqueue(&self, entry: Entry, files: Vec<Attachment>) -> Result<u64> {
+    async fn enqueue(&self, mut entry: Entry, files: Vec<Attachment>) -> Result<u64> {
+        if entry.names_event() {
+            entry.epoch = self.handle.feeds.epoch_of(&self.handle.session, self.channel);
+        }
         let outbox = Arc::clone(&self.handle.outbox);
         // The app's calls get here in their order, but their tasks may run in any.
         let turn = Arc::clone(&outbox.entrance).lock_owned().await;

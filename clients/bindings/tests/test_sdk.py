@@ -8,6 +8,7 @@ import os
 import secrets
 import shutil
 import signal
+import sqlite3
 import subprocess
 import sys
 import tempfile
@@ -488,6 +489,36 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
             self.assertIsNone(state.messages[-1].reply_to)
             state = await until(await ada.chats(), lambda state: not state.is_loading and state.rows[0].preview == "reply")
             self.assertEqual(state.rows[0].unread, 1)
+
+    async def test_a_timeline_from_before_a_restore_deletes_nothing_after_it(self):
+        node = Node(self)
+        options, copy = self.options(node.url), self.options(node.url)
+        ada = await self.person(options)
+        chat = await ada.open_direct(ada.user())
+        node.back_up()
+        await chat.send("lost")
+        seq = (await shown(chat, "lost")).seq
+        await ada.shut_down()
+        shutil.copytree(options.folder, copy.folder, dirs_exist_ok=True)
+        node.restore()
+        other = await throng.log_in(self.options(node.url), ada.name, PASSWORD)
+        await other.chat(chat.id()).send("precious")
+        self.assertEqual((await shown(other.chat(chat.id()), "precious")).seq, seq)
+        await other.shut_down()
+        ada = await throng.resume(options)
+        await until(ada.statuses(), lambda status: status.is_online())
+        await ada.shut_down()
+        # That connection has ended before it replaced the saved timeline.
+        with contextlib.closing(sqlite3.connect(Path(options.folder, "throng/app.db"), isolation_level=None)) as db:
+            db.execute("ATTACH ? AS old", [f"{copy.folder}/throng/app.db"])
+            db.execute("REPLACE INTO rows SELECT * FROM old.rows WHERE CAST(key AS TEXT) LIKE 'timeline/%'")
+        offline = await throng.resume(Options(url="http://127.0.0.1:1", folder=options.folder))
+        await offline.chat(chat.id()).delete(seq)
+        await offline.shut_down()
+        ada = await throng.resume(options)
+        state = await until(await ada.chat(chat.id()).timeline(), lambda state: any(it.failure for it in state.unsent) and not state.is_loading)
+        self.assertEqual((texts(state), state.unsent[0].failure.code), (["precious"], "stale_epoch"))
+        await ada.shut_down()
 
     async def test_a_restore_replaces_the_rows_of_a_long_list_and_the_saved_timelines(self):
         node = Node(self, THRONG_LIMITS__PER_PERSON="false")

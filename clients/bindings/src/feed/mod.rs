@@ -77,6 +77,14 @@ impl Feeds {
         Ok(feed)
     }
 
+    /// The history of the messages that a timeline of the chat shows, or has last shown. It may be older than the session's.
+    pub(crate) fn epoch_of(&self, session: &Session, channel: ChannelId) -> u64 {
+        let feed = lock(&self.0).get(&channel).and_then(Weak::upgrade);
+        let shown =
+            feed.map(|feed| feed.loaded.borrow().epoch).or_else(|| Some(Saved::of(session, channel)?.epoch));
+        shown.filter(|epoch| *epoch != 0).unwrap_or(session.epoch())
+    }
+
     /// Whether a feed follows the chat, and so keeps its copy up to date.
     fn is_current(&self, channel: ChannelId) -> bool {
         let feed = lock(&self.0).get(&channel).and_then(Weak::upgrade);

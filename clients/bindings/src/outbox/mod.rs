@@ -92,7 +92,7 @@ pub(crate) struct Entry {
     reply_to: Option<u64>,
     thread: Option<u64>,
     /// The history in which the user has seen these events, or 0 before the first session.
-    epoch: u64,
+    pub(crate) epoch: u64,
     mentions: Vec<u32>,
     files: Vec<Copy>,
     /// Set once the server may have received the entry. Any event of this device after this one belongs to the entry.
@@ -169,9 +169,13 @@ impl Entry {
         self.failure.is_none() && self.seq.is_none()
     }
 
+    pub(crate) fn names_event(&self) -> bool {
+        self.target.or(self.reply_to).or(self.thread).is_some()
+    }
+
     /// Whether it names an event of an earlier history (SPEC W-RST-4).
     fn is_stale(&self, epoch: u64) -> bool {
-        ![0, epoch].contains(&self.epoch) && self.target.or(self.reply_to).or(self.thread).is_some()
+        ![0, epoch].contains(&self.epoch) && self.names_event()
     }
 
     /// Whether an event of this device can be this entry. A copy of the folder may be in use elsewhere. Erased and encrypted
@@ -313,7 +317,6 @@ impl Outbox {
                 "The outbox is full. Wait for a connection, or discard failed messages.",
             ));
         }
-        entry.epoch = self.session.epoch();
         let now_us = UNIX_EPOCH.elapsed().unwrap_or_default().as_micros() as u64;
         entry.id = self.entries.borrow().last().map_or(now_us, |last| now_us.max(last.id + 1));
         for (index, Attachment { path: from, as_file }) in files.iter().enumerate() {
