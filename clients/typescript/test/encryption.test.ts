@@ -665,6 +665,26 @@ scenario("a send that waits for a full disk says so", skip, () =>
   }),
 );
 
+scenario("after a restore of the server, nothing that names an event is sent (W-RST-4)", skip, () =>
+  Scene.play(async (scene) => {
+    const [alice, bob] = [await scene.setUp("alice"), await scene.setUp("bob")];
+    const chat = alice.watch((await alice.keys.open(bob.id)).id);
+    await chat.send("kept");
+    const restore = scene.server.backUp();
+    const { seq } = (await chat.send("lost")) as { seq: number };
+    await scene.server.kill();
+    // The first one is encrypted at once. The others wait for it.
+    const sends = [chat.send("reply", { replyTo: seq }), chat.send("plain"), chat.send("reply", { replyTo: seq })];
+    const edit = assert.rejects(chat.edit(seq, "edited"));
+    await restore();
+    const outcomes = (await Promise.all(sends)).map((it) => (it.outcome === "stored" ? it.outcome : it.error.code));
+    assert.deepEqual(outcomes, ["stale_epoch", "stored", "stale_epoch"]);
+    await edit;
+    const there = bob.watch(chat.id);
+    await until(() => textsIn(there).join() === "kept,plain");
+  }),
+);
+
 scenario("a message is read although its sender was restored from a backup, and has used a key again", skip, () =>
   Scene.play(async (scene) => {
     const rows = new Map<string, string>();

@@ -22,6 +22,10 @@ export const thrown = (from: Failure): ThrongError => Object.assign(new Error(fr
 export const closed = (reason = "the client was closed"): ThrongError =>
   thrown(failure("closed", `${reason}; call connect() for a new client`, "give up"));
 
+/** The error of a send that names an event from before a restore (W-RST-4). */
+export const restored = (): Failure =>
+  failure("stale_epoch", "the server was restored; look at the chat, and do this again", "give up");
+
 /** The error of a send that an earlier login may have stored. */
 export const disowned = (): Failure =>
   failure("unknown_outcome", "the login ended before the server answered", "give up");

@@ -80,6 +80,8 @@ export interface Progress {
 
 /** A message, edit or reaction that the server has not stored. */
 export interface Unsent extends Plaintext {
+  /** The epoch of the server's history in which it was written; 0 before the first session. */
+  history?: number;
   readonly key: string;
   readonly time: number;
   /**

@@ -10,12 +10,13 @@
  */
 
 import type { SendOutcome, ThrongError } from "../api.js";
-import { failure } from "../base/errors.js";
+import { failure, restored } from "../base/errors.js";
 import { Rounds } from "../base/rounds.js";
 import { FILES, ID_BYTES } from "../client/attachment-format.js";
 import { filesOf } from "../client/attachments.js";
 import { numberIn } from "../engine/changes.js";
 import type { Engine } from "../engine/engine.js";
+import { namesEvent, REFERRING } from "../engine/outbox.js";
 import type { Wired } from "../engine/timeline.js";
 import { Reader, toHex } from "../wire/bytes.js";
 import type { Attributes } from "../wire/frames.js";
@@ -311,6 +312,7 @@ export class Room {
     if (outbox.unsent.length >= UNSENT_MAX)
       return { outcome: "rejected", error: failure("busy", "too many unsent messages") };
     if (outbox.unsent.every(({ key }) => key !== unsent.key)) {
+      unsent.history = this.owner.engine.epoch;
       outbox.unsent = [...outbox.unsent, unsent];
       this.#writing = sleep(UNSAVED_MS).then(() => (outbox.unsent.includes(unsent) ? this.#saveOutbox() : undefined));
       setTimeout(() => this.owner.changed(this), UNDRAWN_MS);
@@ -382,6 +384,8 @@ export class Room {
     if (refusal) return chat.progress ? this.#with(() => finish(refusal)) : chat.finish(unsent, refusal);
     if (!unsent.attempt || !isOpen()) return;
     this.waitsFor = this.keyless = undefined;
+    if (unsent.history && unsent.history !== engine.epoch && namesEvent(unsent))
+      return this.#with(() => finish({ outcome: "rejected", error: restored() }));
     const { key, body } = unsent.attempt;
     const outcome = await engine.send(id, key, unsent.kind, body, bare(unsent.attributes), unsent.time);
     if (engine.ending) throw engine.ending;
@@ -421,7 +425,8 @@ export class Room {
     const envelope = await seal(suite, own!, id, keyEpoch, plaintext);
     const [next, body] = await mls.encrypt(chat.group!, sealed.messageKey, envelope);
     if (!isOpen()) return;
-    [chat.group, unsent.attempt] = [next, { key: `!${toHex(randomBytes(8))}`, body, sealed }];
+    const key = (namesEvent(unsent) ? REFERRING : "!") + toHex(randomBytes(8));
+    [chat.group, unsent.attempt] = [next, { key, body, sealed }];
     chat.progress!.sends++;
     chat.changes.set(`o/${id}`, chat.outbox);
     const saving = chat.save(true);

@@ -46,6 +46,13 @@ export interface Send {
 
 export const isOpen = ({ state, error }: Send): boolean => state !== "stored" && !error;
 
+/** Whether a send names an event by its number. */
+export const namesEvent = ({ attributes }: Pick<Send, "attributes">): boolean =>
+  [Attribute.Target, Attribute.ReplyTo, Attribute.Thread].some((id) => attributes.has(id));
+
+/** How the key of an encrypted send begins if it names an event, which its attributes may not show. */
+export const REFERRING = "!>";
+
 export function shown(send: Send): PendingMessage {
   const { key, time, body, attributes, error } = send;
   const state = isOpen(send) ? "sending" : (send.state as PendingMessage["state"]);

@@ -1,16 +1,15 @@
 /** Sends messages: from the call to its outcome, with a record in the store in between. */
 
 import type { SendOutcome, ThrongError } from "../api.js";
-import { disowned, type Failure, failure, MISCONFIGURED, refusal } from "../base/errors.js";
+import { disowned, type Failure, failure, MISCONFIGURED, refusal, restored } from "../base/errors.js";
 import { OUTCOMES_MAX, RENUMBERED_MAX, SAVE_AGAIN_MS, SENDS_MAX, WINDOW_MAX } from "../base/limits.js";
 import type { Connection } from "../connection/connection.js";
 import { Code, RuleNo } from "../wire/codes.js";
 import type { Attributes, Fields } from "../wire/frames.js";
-import { Attribute, isEncrypted, Kind } from "../wire/values.js";
-import { numberIn } from "./changes.js";
+import { isEncrypted, Kind } from "../wire/values.js";
 import type { Chan } from "./channel.js";
 import type { Meta } from "./engine.js";
-import { isOpen, type Send } from "./outbox.js";
+import { isOpen, namesEvent, REFERRING, type Send } from "./outbox.js";
 import type { Entry, Records } from "./store.js";
 
 /** What the sender needs from the engine. */
@@ -148,11 +147,9 @@ export class Sender {
 
   /** Gives up what names an event by its number, which a restore may have given to another one (W-RST-4). */
   dropReferences(): void {
-    const error = failure("stale_epoch", "the server was restored; look at the chat, and do this again", "give up");
-    const names = [Attribute.Target, Attribute.ReplyTo, Attribute.Thread];
     for (const chan of this.#channels) {
       for (const send of chan.outbox.repeat().filter(isOpen)) {
-        if (names.some((id) => numberIn(send.attributes, id))) this.#giveUp(chan, send, error, send.tried);
+        if (namesEvent(send) || send.key.startsWith(REFERRING)) this.#giveUp(chan, send, restored(), send.tried);
       }
     }
   }

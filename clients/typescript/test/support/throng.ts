@@ -84,6 +84,20 @@ export class Throng {
     await this.start();
   }
 
+  /** Makes a backup. The result stops the node, and starts it from that backup with all logins. */
+  backUp(): () => Promise<void> {
+    const [backup, secret] = [join(this.folder, "backup"), join(this.folder, "secret")];
+    writeFileSync(secret, "0123456789abcdef".repeat(4));
+    this.operate("backup", backup, "--secret", secret);
+    return async () => {
+      await this.kill();
+      rmSync(this.data, { recursive: true });
+      const words = ["restore", backup, "--secret", secret, "--keep-logins", "--data-dir", this.data];
+      execFileSync(THRONG_BIN!, words, { stdio: "pipe" });
+      await this.start();
+    };
+  }
+
   async metrics(): Promise<string> {
     const { ops } = JSON.parse(readFileSync(join(this.folder, "ready.json"), "utf8"));
     return (await fetch(`http://${ops}/metrics`)).text();
