@@ -259,7 +259,7 @@ pub(super) fn too_large() -> Problem {
 }
 
 pub(super) fn too_slow() -> Problem {
-    busy("The file came too slowly. Try again, or use a resumable upload.")
+    busy("The file came too slowly, or ended before its length. Try again, or use a resumable upload.")
 }
 
 pub(super) fn no_upload() -> Problem {
