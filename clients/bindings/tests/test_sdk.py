@@ -203,6 +203,23 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
         await until(timeline, lambda state: texts(state) == ["before"])
         await second.shut_down()
 
+    async def test_encrypted_direct_messages_wait_in_their_order_until_the_recipient_has_a_device(self):
+        ada, ben = await self.person(), await self.person()
+        await ada.set_up_encryption()
+        chat = await ada.open_direct(ben.user(), True)
+        timeline = await chat.timeline()
+        await chat.send("one"), await chat.send("two")
+        await until(timeline, lambda state: [type(it.failure) for it in state.unsent] == [ThrongError.NoKey] * 2)
+        await ben.set_up_encryption()
+        await chat.send("three")
+        await until(timeline, lambda state: texts(state) == ["one", "two", "three"])
+        carol = await self.person()
+        chat = await ada.open_direct(carol.user(), True)
+        await chat.send("alone")
+        await until(await chat.timeline(), lambda state: any(it.failure for it in state.unsent))
+        await carol.set_up_encryption()
+        await shown(chat, "alone")
+
     async def test_a_request_is_listed_and_a_refused_timeline_recovers_when_the_user_joins(self):
         ada, ben = await self.person(), await self.person()
         chat = await ada.create_group("Team", [ben.user()])

@@ -21,7 +21,7 @@ use throng_wire::{
 use tokio::sync::{OwnedMutexGuard, watch};
 
 use crate::error::{Result, ThrongError, id};
-use crate::limits::{SENT_KEPT, SESSION_WAIT, UNSENT_MAX};
+use crate::limits::{PEER_POLL, SENT_KEPT, SESSION_WAIT, UNSENT_MAX};
 use crate::session::Session;
 
 /// A file to send. The outbox copies it, so the app may delete it afterwards.
@@ -169,6 +169,12 @@ impl Entry {
         self.failure.is_none() && self.seq.is_none()
     }
 
+    /// Whether it has failed because the other user of a direct chat has no device.
+    fn waits_for_peer(&self) -> bool {
+        matches!(self.failure, Some(ThrongError::NoKey { .. }))
+            && id(&self.channel).is_ok_and(|it: ChannelId| it.is_direct())
+    }
+
     pub(crate) fn names_event(&self) -> bool {
         self.target.or(self.reply_to).or(self.thread).is_some()
     }
@@ -254,6 +260,7 @@ impl Outbox {
         let outbox =
             Arc::new(Self { session, entries, senders: Mutex::default(), entrance: Default::default() });
         outbox.session.spawn(Arc::clone(&outbox).forget_sent())?;
+        outbox.session.spawn(Arc::clone(&outbox).await_peers())?;
         channels.into_iter().try_for_each(|channel| outbox.send_in(channel)).map(|()| outbox)
     }
 
@@ -268,6 +275,35 @@ impl Outbox {
             }
         }
         Ok(())
+    }
+
+    /// Tries the messages again whose recipient had no device. The first device of a user causes no event in every case.
+    async fn await_peers(self: Arc<Self>) -> Result<()> {
+        loop {
+            self.session.online().await;
+            self.resume_for_peer(|_| true)?;
+            tokio::time::sleep(PEER_POLL).await;
+        }
+    }
+
+    fn resume_for_peer(self: &Arc<Self>, is_chosen: impl Fn(&Entry) -> bool) -> Result<()> {
+        let chosen = |entry: &&Entry| entry.waits_for_peer() && is_chosen(entry);
+        let ids = Vec::from_iter(self.entries.borrow().iter().filter(chosen).map(|entry| entry.id));
+        for number in ids {
+            self.update(number, |entry| entry.failure = None)?;
+            self.send_in(id(&self.get(number)?.channel)?)?;
+        }
+        Ok(())
+    }
+
+    /// Notes why an entry has failed. If it waits for its recipient, so do the later ones, which must not overtake it.
+    fn fail(&self, number: u64, error: ThrongError) -> Result<()> {
+        self.update(number, |entry| (entry.after, entry.failure) = (None, Some(error.clone())))?;
+        let failed = self.get(number)?;
+        let follows =
+            |entry: &&Entry| failed.waits_for_peer() && entry.channel == failed.channel && entry.is_waiting();
+        let ids = Vec::from_iter(self.entries.borrow().iter().filter(follows).map(|entry| entry.id));
+        ids.into_iter().try_for_each(|id| self.update(id, |entry| entry.failure = Some(error.clone())))
     }
 
     /// Waits until every message is stored or has failed.
@@ -331,6 +367,7 @@ impl Outbox {
         self.session.folder.put(&entry.key(), &entry)?;
         let number = entry.id;
         let channel = id(&entry.channel)?;
+        self.resume_for_peer(|earlier| earlier.channel == entry.channel)?;
         self.entries.send_modify(|entries| entries.push(entry));
         self.send_in(channel).map(|()| number)
     }

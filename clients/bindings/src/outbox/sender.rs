@@ -63,9 +63,7 @@ impl Sender {
                 {
                     return Err(error);
                 }
-                Err(error) => self
-                    .outbox
-                    .update(entry.id, |entry| (entry.after, entry.failure) = (None, Some(error)))?,
+                Err(error) => self.outbox.fail(entry.id, error)?,
             }
         }
         lock(&self.outbox.senders).remove(&self.channel);
