@@ -669,19 +669,25 @@ scenario("after a restore of the server, nothing that names an event is sent (W-
   Scene.play(async (scene) => {
     const [alice, bob] = [await scene.setUp("alice"), await scene.setUp("bob")];
     const chat = alice.watch((await alice.keys.open(bob.id)).id);
+    const there = bob.watch(chat.id);
     await chat.send("kept");
+    await there.send("kept too"); // no commit follows the backup, which would make the server refuse the old keys
     const restore = scene.server.backUp();
     const { seq } = (await chat.send("lost")) as { seq: number };
+    for (let at = 0; at < 10; at++) await chat.send("lost too");
     await scene.server.kill();
     // The first one is encrypted at once. The others wait for it.
+    const handedOver = mock.method(Engine.prototype, "send");
     const sends = [chat.send("reply", { replyTo: seq }), chat.send("plain"), chat.send("reply", { replyTo: seq })];
+    await until(() => handedOver.mock.callCount());
+    handedOver.mock.restore();
     const edit = assert.rejects(chat.edit(seq, "edited"));
     await restore();
     const outcomes = (await Promise.all(sends)).map((it) => (it.outcome === "stored" ? it.outcome : it.error.code));
     assert.deepEqual(outcomes, ["stale_epoch", "stored", "stale_epoch"]);
     await edit;
-    const there = bob.watch(chat.id);
-    await until(() => textsIn(there).join() === "kept,plain");
+    await until(() => [there, chat].every((side) => textsIn(side).join() === "kept,kept too,plain"));
+    await until(() => chat.events.snapshot.pending.every(({ text }) => text === "reply"));
   }),
 );
 

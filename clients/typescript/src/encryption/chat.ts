@@ -275,7 +275,9 @@ export class Chat {
       // A server must not be able to erase the lines.
       this.lines = this.lines.map(([seq, change]) => [Math.min(seq, head + 1), change]);
       this.#posters = undefined;
-      this.changes.set(`t/${this.id}`, this.lines).set(`b/${this.id}`, undefined);
+      // Screens would wait for the events of the messages that were lost.
+      this.outbox.outcomes = this.outbox.outcomes.filter(([, it]) => it.outcome !== "stored" || it.seq <= head);
+      this.changes.set(`t/${this.id}`, this.lines).set(`b/${this.id}`, undefined).set(`o/${this.id}`, this.outbox);
     }
     const progress = this.progress!;
     if (floor - 1 > head) throw thrown(failure("not_found", "the server has no events for this user", "give up"));
