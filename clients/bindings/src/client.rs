@@ -17,6 +17,7 @@ use crate::handle::Handle;
 use crate::limits::{BACKGROUND_WAIT, TOKEN_TIME_MAX, TOKEN_WAIT};
 use crate::list::{ChatList, review_rows};
 use crate::options::Options;
+use crate::outbox::Outbox;
 use crate::people::Person;
 use crate::runtime::{self, random};
 use crate::session::{Http, LOGIN, LOGOUT, Login, Session, Status, TokenSource};
@@ -73,7 +74,7 @@ pub async fn log_in(
 
 async fn enter(options: Options, path: &str, mut body: Value) -> Result<Arc<Client>> {
     let http = Http::new(options.of_client("")?);
-    let folder = empty_folder(&options.folder)?;
+    let folder = without_login(&options.folder)?;
     body["device_name"] = options.device_name.as_str().into();
     let answer = http.ask("", Method::POST, path, Some(&body)).await??;
     let login = Login::of_answer(&answer)
@@ -87,6 +88,11 @@ async fn start(
     login: Login,
     source: Option<Arc<dyn TokenSource>>,
 ) -> Result<Arc<Client>> {
+    let is_new = folder.get::<Login>(LOGIN)?.is_none();
+    let folder = if is_new { folder.begin_login(&options.folder, &login.user)? } else { folder };
+    if is_new {
+        Outbox::inherit(&folder)?;
+    }
     let handle = Handle::open(options, folder, login, source).await?;
     handle.session.spawn(review_rows(Arc::clone(&handle.session), Arc::downgrade(&handle.lists)))?;
     Ok(Arc::new(Client(handle)))
@@ -100,7 +106,7 @@ pub async fn with_login(options: Options, answer: String) -> Result<Arc<Client>>
         let login = login.ok_or_else(|| {
             ThrongError::invalid("This is no login. Pass the whole answer, with its tokens and profile.")
         })?;
-        let folder = empty_folder(&options.folder)?;
+        let folder = without_login(&options.folder)?;
         start(options, folder, login, None).await
     })
     .await
@@ -385,14 +391,13 @@ async fn finish_work(Handle { session, outbox, .. }: &Handle) {
     }
 }
 
-/// Opens a folder, and deletes everything that an earlier login has left there.
-fn empty_folder(path: &str) -> Result<Folder> {
+/// Opens a folder for a new login.
+fn without_login(path: &str) -> Result<Folder> {
     let folder = Folder::open(path)?;
     if folder.get::<Login>(LOGIN)?.is_some() {
         return Err(ThrongError::invalid(
             "The folder has a login. Resume it and log out, or use another folder.",
         ));
     }
-    folder.erase()?;
-    Folder::open(path)
+    Ok(folder)
 }

@@ -20,7 +20,7 @@ pub enum ThrongError {
     /// The server cannot be reached or is busy. Try again later.
     #[error("{detail}")]
     Unavailable { detail: String },
-    /// The login has ended, and its data is deleted. Log in again.
+    /// The login has ended, and its data is deleted, except for an account's unsent messages. Log in again.
     #[error("the login has ended")]
     LoggedOut,
     /// The client was shut down.

@@ -23,6 +23,9 @@ use crate::runtime::lock;
 /// The beginnings of the names of all files and folders that the SDK makes.
 const OWN_NAMES: [&str; 4] = ["app.db", "store.db", "keys.db", "outbox"];
 
+/// The key of the user whose unsent messages have outlasted a login.
+const HEIR: &str = "heir";
+
 pub(crate) struct Folder {
     path: PathBuf,
     /// `None` once it is closed. It locks the folder against other clients.
@@ -78,6 +81,39 @@ impl Folder {
 
     pub(crate) fn close(&self) {
         lock(&self.rows).take();
+    }
+
+    /// Deletes everything but the unsent messages, which wait for the next login of this user.
+    pub(crate) fn erase_login(&self, user: &str) -> Result<()> {
+        let mut rows = lock(&self.rows);
+        let vault = rows.as_mut().ok_or(ThrongError::Closed)?;
+        let keys = vault.scan(&[], &[], usize::MAX)?.into_iter().map(|(key, _)| key);
+        let (unsent, others): (Vec<_>, Vec<_>) = keys.partition(|key| key.starts_with(b"outbox/"));
+        if unsent.is_empty() {
+            drop(rows);
+            return self.erase();
+        }
+        let heir = (HEIR.into(), Some(serde_json::to_vec(user).map_err(io::Error::from)?));
+        vault.write(others.into_iter().map(|key| (key, None)).chain([heir]).collect())?;
+        for entry in fs::read_dir(&self.path)?.flatten() {
+            if ["store.db", "keys.db"]
+                .iter()
+                .any(|name| entry.file_name().to_string_lossy().starts_with(name))
+            {
+                fs::remove_file(entry.path())?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Prepares a folder without a login for a new one. Of what an earlier login has left, only this user's unsent messages stay.
+    pub(crate) fn begin_login(self, parent: &str, user: &str) -> Result<Self> {
+        match self.get::<String>(HEIR)?.is_some_and(|heir| heir == user) {
+            true => self.erase_login(user)?,
+            false => self.erase()?,
+        }
+        self.close();
+        Self::open(parent)
     }
 
     /// Deletes all files.

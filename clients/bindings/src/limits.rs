@@ -20,8 +20,8 @@ pub(crate) const SENT_KEPT: usize = 16;
 /// How often the outbox checks whether a send with an unknown outcome has been answered.
 pub(crate) const ANSWER_POLL: Duration = Duration::from_millis(250);
 
-/// How often the outbox checks whether the recipient of an encrypted direct message has a device by now.
-pub(crate) const PEER_POLL: Duration = Duration::from_secs(15);
+/// How often the outbox checks whether the keys for an encrypted message are there by now.
+pub(crate) const KEYS_POLL: Duration = Duration::from_secs(15);
 
 /// How long a send that waits for its answer may block other chats from using the device's keys.
 pub(crate) const DEVICE_HOLD: Duration = Duration::from_secs(2);

@@ -111,9 +111,9 @@ class Node:
         (self.folder / "secret").write_text(secrets.token_hex())
         self.run("backup", "backup", "--ops", self.ops, "--data-dir=first")
 
-    def restore(self):
+    def restore(self, keeps_logins=True):
         self.kill()
-        self.run("restore", "backup", "--keep-logins", "--data-dir=second")
+        self.run("restore", "backup", "--data-dir=second", *["--keep-logins"] * keeps_logins)
         self.start("second")
 
 
@@ -506,6 +506,35 @@ class Sdk(unittest.IsolatedAsyncioTestCase):
             self.assertIsNone(state.messages[-1].reply_to)
             state = await until(await ada.chats(), lambda state: not state.is_loading and state.rows[0].preview == "reply")
             self.assertEqual(state.rows[0].unread, 1)
+
+    async def test_unsent_messages_outlast_the_end_of_a_login_for_the_same_user_only(self):
+        node = Node(self)
+        options, copy = self.options(node.url), self.options(node.url)
+        ada, ben = await self.person(options), await self.person(self.options(node.url))
+        key = await ada.set_up_encryption()
+        chats = [await ada.create_group("Team", [ben.user()]), await ada.create_group("Notes", [], True)]
+        for chat in chats:
+            await chat.send("earlier")
+            await shown(chat, "earlier")
+        node.back_up()
+        await ada.go_to_background()
+        for chat in chats:
+            await chat.send("waiting")
+        node.restore(keeps_logins=False)
+        await ada.return_to_foreground()
+        await until(ada.statuses(), lambda status: status.is_ended())
+        left = Path(options.folder, "throng")
+        self.assertEqual([path.name for path in left.glob("*.db")], ["app.db"])
+        self.assertNotIn(b"earlier", (left / "app.db").read_bytes())
+        self.assertIsNone(await throng.resume(options))
+        shutil.copytree(options.folder, copy.folder, dirs_exist_ok=True)
+        await (await throng.log_in(copy, ben.name, PASSWORD)).shut_down()
+        self.assertNotIn(b"waiting", Path(copy.folder, "throng/app.db").read_bytes())
+        again = await throng.log_in(options, ada.name, PASSWORD)
+        await again.recover_encryption(key)
+        for chat in chats:
+            self.assertTrue((await shown(again.chat(chat.id()), "waiting")).is_own)
+        await again.shut_down()
 
     async def test_a_timeline_from_before_a_restore_deletes_nothing_after_it(self):
         node = Node(self)

@@ -15,13 +15,14 @@ use throng_client::files::Upload;
 use throng_wire::attributes::File;
 use throng_wire::limits::FILES_MAX;
 use throng_wire::{
-    Action, Attributes, Cause, ChannelId, Content, Event, EventKind, MemberNo, Reaction, Seq, ServerTs,
+    Action, Attributes, Cause, ChannelId, Code, Content, Event, EventKind, MemberNo, Reaction, Seq, ServerTs,
     varint,
 };
 use tokio::sync::{OwnedMutexGuard, watch};
 
 use crate::error::{Result, ThrongError, id};
-use crate::limits::{PEER_POLL, SENT_KEPT, SESSION_WAIT, UNSENT_MAX};
+use crate::folder::Folder;
+use crate::limits::{KEYS_POLL, SENT_KEPT, SESSION_WAIT, UNSENT_MAX};
 use crate::session::Session;
 
 /// A file to send. The outbox copies it, so the app may delete it afterwards.
@@ -169,10 +170,13 @@ impl Entry {
         self.failure.is_none() && self.seq.is_none()
     }
 
-    /// Whether it has failed because the other user of a direct chat has no device.
-    fn waits_for_peer(&self) -> bool {
-        matches!(self.failure, Some(ThrongError::NoKey { .. }))
-            && id(&self.channel).is_ok_and(|it: ChannelId| it.is_direct())
+    /// Whether it has failed because this device, or the other user of a direct chat, has no keys yet.
+    fn waits_for_keys(&self) -> bool {
+        match self.failure {
+            Some(ThrongError::NoKey { .. }) => id(&self.channel).is_ok_and(|it: ChannelId| it.is_direct()),
+            Some(ThrongError::Locked) => true,
+            _ => false,
+        }
     }
 
     pub(crate) fn names_event(&self) -> bool {
@@ -260,8 +264,20 @@ impl Outbox {
         let outbox =
             Arc::new(Self { session, entries, senders: Mutex::default(), entrance: Default::default() });
         outbox.session.spawn(Arc::clone(&outbox).forget_sent())?;
-        outbox.session.spawn(Arc::clone(&outbox).await_peers())?;
+        outbox.session.spawn(Arc::clone(&outbox).await_keys())?;
         channels.into_iter().try_for_each(|channel| outbox.send_in(channel)).map(|()| outbox)
+    }
+
+    /// Takes over the entries of an earlier login. The server would store those again that the earlier device has sent.
+    pub(crate) fn inherit(folder: &Folder) -> Result<()> {
+        for mut entry in folder.all::<Entry>("outbox/")?.into_iter().filter(|entry| entry.after.is_some()) {
+            let detail =
+                "The login has ended before the server answered. Look at the chat, and retry or discard it.";
+            let error = throng_client::Error::Refused(Code::UNKNOWN_OUTCOME, detail.into());
+            (entry.after, entry.failure) = (None, Some(error.into()));
+            folder.put(&entry.key(), &entry)?;
+        }
+        Ok(())
     }
 
     /// Drops the entries that were stored before each new connection. If the server was restored, their events never arrive.
@@ -277,17 +293,17 @@ impl Outbox {
         Ok(())
     }
 
-    /// Tries the messages again whose recipient had no device. The first device of a user causes no event in every case.
-    async fn await_peers(self: Arc<Self>) -> Result<()> {
+    /// Tries the messages again that wait for keys. A recipient's first device does not always cause an event.
+    async fn await_keys(self: Arc<Self>) -> Result<()> {
         loop {
             self.session.online().await;
-            self.resume_for_peer(|_| true)?;
-            tokio::time::sleep(PEER_POLL).await;
+            self.resume_keyless(|_| true)?;
+            tokio::time::sleep(KEYS_POLL).await;
         }
     }
 
-    fn resume_for_peer(self: &Arc<Self>, is_chosen: impl Fn(&Entry) -> bool) -> Result<()> {
-        let chosen = |entry: &&Entry| entry.waits_for_peer() && is_chosen(entry);
+    fn resume_keyless(self: &Arc<Self>, is_chosen: impl Fn(&Entry) -> bool) -> Result<()> {
+        let chosen = |entry: &&Entry| entry.waits_for_keys() && is_chosen(entry);
         let ids = Vec::from_iter(self.entries.borrow().iter().filter(chosen).map(|entry| entry.id));
         for number in ids {
             self.update(number, |entry| entry.failure = None)?;
@@ -296,12 +312,12 @@ impl Outbox {
         Ok(())
     }
 
-    /// Notes why an entry has failed. If it waits for its recipient, so do the later ones, which must not overtake it.
+    /// Notes why an entry has failed. If it waits for keys, so do the later ones, which must not overtake it.
     fn fail(&self, number: u64, error: ThrongError) -> Result<()> {
         self.update(number, |entry| (entry.after, entry.failure) = (None, Some(error.clone())))?;
         let failed = self.get(number)?;
         let follows =
-            |entry: &&Entry| failed.waits_for_peer() && entry.channel == failed.channel && entry.is_waiting();
+            |entry: &&Entry| failed.waits_for_keys() && entry.channel == failed.channel && entry.is_waiting();
         let ids = Vec::from_iter(self.entries.borrow().iter().filter(follows).map(|entry| entry.id));
         ids.into_iter().try_for_each(|id| self.update(id, |entry| entry.failure = Some(error.clone())))
     }
@@ -367,7 +383,7 @@ impl Outbox {
         self.session.folder.put(&entry.key(), &entry)?;
         let number = entry.id;
         let channel = id(&entry.channel)?;
-        self.resume_for_peer(|earlier| earlier.channel == entry.channel)?;
+        self.resume_keyless(|earlier| earlier.channel == entry.channel)?;
         self.entries.send_modify(|entries| entries.push(entry));
         self.send_in(channel).map(|()| number)
     }

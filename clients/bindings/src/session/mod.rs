@@ -341,10 +341,14 @@ impl Session {
         let _ = self.client.close().await; // it may have ended by itself
         self.http.disconnect();
         let mut outcome = self.store.clone().close().await.map_err(ThrongError::from);
-        self.folder.close();
         if error == ThrongError::LoggedOut {
-            outcome = self.folder.erase();
+            // A restore of the server ends the logins of accounts, just when they have the most unsent messages.
+            outcome = match self.tokens.are_of_account() {
+                true => self.folder.erase_login(&self.user.to_string()),
+                false => self.folder.erase(),
+            };
         }
+        self.folder.close();
         self.closed.send_replace(Some(outcome));
     }
 }
