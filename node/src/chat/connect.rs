@@ -3,7 +3,8 @@
 use std::path::Path;
 use std::time::Duration;
 
-use throng_client::{Client, ClientOptions, Roots};
+use throng_client::{Client, ClientEvent, ClientOptions, Notices, Roots};
+use throng_runtime::errln;
 use throng_tokens::ISSUER;
 use throng_wire::UserId;
 
@@ -80,8 +81,20 @@ pub(crate) async fn connect(args: &ConnectArgs, subject: &str, purpose: Use) -> 
         let state = client.saved_state().await;
         let state = state.map_err(|e| Failure::runtime("the connection is closed", chain(&e)))?;
         device.reserve(state.next_client_msg_id)?;
+    } else {
+        tokio::spawn(end_with_token(client.notices(), client.clone()));
     }
     Ok(Connection { client, device, options })
+}
+
+/// Ends a client once the server refuses the token that the command was given. It would wait for a new one for ever.
+async fn end_with_token(mut notices: Notices, client: Client) {
+    while let Some(notice) = notices.next().await {
+        if let Ok(ClientEvent::TokenRefused { detail, .. }) = notice {
+            errln!("throng: {detail}");
+            let _ = client.close().await;
+        }
+    }
 }
 
 /// Returns client options that trust the development certificate if there is one, and the system's roots otherwise.

@@ -4,13 +4,14 @@ use serde_json::{Value, json};
 use throng_client::mint::Minter;
 use throng_client::{Client, ClientOptions, Error};
 use throng_rig::http;
+use throng_rig::process::Process;
 use throng_wire::frame::Open;
 use throng_wire::{Attributes, Code, Content, DeviceId, Tenant};
 
 use super::{id_of, minted, text};
 use crate::channels::Person;
 use crate::people::erasure::download_with;
-use crate::rig::{Node, wait};
+use crate::rig::{Node, PATIENCE, wait};
 use crate::search::start;
 
 struct Shop {
@@ -18,7 +19,7 @@ struct Shop {
     backend: Person,
     /// The backend of another tenant, whose users have the same subjects.
     rival: Person,
-    _dir: tempfile::TempDir,
+    dir: tempfile::TempDir,
 }
 
 impl Shop {
@@ -27,7 +28,7 @@ impl Shop {
         let (node, _) = start(dir.path(), &format!("[limits]\nper_person = true\n{settings}"));
         let [backend, rival] = ["--tenant=7", "--tenant=8"]
             .map(|tenant| minted(&node.websocket(), &dir.path().join("data"), &["--service=shop", tenant]));
-        Self { node, backend, rival, _dir: dir }
+        Self { node, backend, rival, dir }
     }
 
     fn user(&mut self, subject: &str) -> Person {
@@ -254,6 +255,23 @@ fn a_backend_logs_out_one_device_or_all_and_brings_no_erased_user_back() {
     shop.backend.must("POST", logout, Value::Null);
     let wishes = json!({"subject": "eve", "device": "00000000000000bb"});
     assert_eq!(shop.backend.status("POST", "/v1/service/tokens", wishes), 403);
+}
+
+#[test]
+fn tail_fails_when_its_token_is_revoked() {
+    let mut shop = Shop::start("");
+    let mut eve = shop.user("eve");
+    let order = shop.order(&eve);
+    eve.write(&order, "hello");
+    let log = tempfile::NamedTempFile::new().expect("a file");
+    let mut command = crate::rig::program();
+    command.args(["tail", "--as=eve", "--in", id_of(&order), "--token", &eve.token]);
+    command.args(["--server", &shop.node.websocket()]).current_dir(shop.dir.path());
+    let mut tail = Process::start_logged(&mut command, log.reopen().expect("it is there")).expect("started");
+    let has_said = |words| std::fs::read_to_string(&log).expect("it is there").contains(words);
+    wait("the message", || has_said("hello").then_some(()));
+    shop.backend.must("POST", "/v1/service/users/sub:eve/logout", Value::Null);
+    assert!(!tail.wait_within(PATIENCE).expect("it ends").success() && has_said("logged out"));
 }
 
 #[test]
