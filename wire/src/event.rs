@@ -50,6 +50,15 @@ impl Event {
     pub fn counts_as_message(&self) -> bool {
         self.kind == EventKind::MESSAGE && !self.attributes.as_ref().is_only_in_thread()
     }
+
+    /// Whether pages of messages leave the event out, because the message that it is about has its effect (SPEC W-HIST-2).
+    pub fn is_omitted_from_history(&self) -> bool {
+        match self.kind {
+            EventKind::EDIT | EventKind::REACTION => true,
+            EventKind::MESSAGE => !self.counts_as_message(),
+            _ => false,
+        }
+    }
 }
 
 /// The client's identification of a send. Only the sender's own devices receive it, to match the event with the send.

@@ -198,7 +198,7 @@ fn limits() -> String {
         ("seconds between messages in slow mode", SLOW_MODE_S_MAX.to_string()),
         ("frame before WELCOME", format!("{FRAME_MAX_BEFORE_WELCOME} bytes")),
         ("send window of a device in a channel", INFLIGHT_PER_CHANNEL_MAX.to_string()),
-        ("events in a PAGE", PAGE_EVENTS_MAX.to_string()),
+        ("events in a PAGE or HISTORY_PAGE", PAGE_EVENTS_MAX.to_string()),
         ("events in a LISTED", LIST_EVENTS_MAX.to_string()),
         ("pinned messages of a channel", PINS_MAX.to_string()),
         ("entries in a SYNCED", SYNC_ENTRIES_MAX.to_string()),

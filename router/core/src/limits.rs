@@ -106,7 +106,8 @@ pub const FEED_SCAN_OBJECTS: usize = 128;
 /// Members that one command removes from a closed channel.
 pub const CLOSING_MEMBERS_MAX: usize = 100;
 
-/// Members whose inboxes learn of each reply in a thread. Beyond that, the one who took part longest ago no longer does.
+/// Members whose inboxes learn of each reply in a thread. Beyond that, the one who took part longest ago no longer does,
+/// unless that is the author of its first message.
 pub const THREAD_FOLLOWERS_MAX: usize = 500;
 
 /// Pending blobs of a shard at which uploads pause. At about 200 bytes each, they take 13 MB.
@@ -505,6 +506,16 @@ pub const CHARGES_MAX: usize = 1_024;
 
 /// Events that a page has read stay in memory if they are among this many newest of their channel.
 pub const KEPT_PAGE_EVENTS: usize = 64;
+
+/// Omitted events that a page of messages reads and drops, because they were stored before runs were recorded. That takes a few
+/// milliseconds of a loop, and three pages pass 10,000 reactions.
+pub const HISTORY_FILTERED_MAX: usize = 4_096;
+
+/// An event counts once more for each such number of bytes, so a page drops about 4,096 × 256 bytes = 1 MiB at most.
+pub const HISTORY_FILTERED_BYTES: usize = 256;
+
+/// Rows that a page reads at a time once it has met such events: 8 MiB if all have the largest default body.
+pub const HISTORY_FILTER_ROWS: usize = 128;
 
 /// Loads in flight in one loop. Above it, the loop reads the disk itself, which slows its clients down.
 pub const LOADS_MAX: usize = 4_096;

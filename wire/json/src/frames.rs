@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use throng_wire::code::ClientRule;
-use throng_wire::frame::*;
+use throng_wire::frame::{History, *};
 use throng_wire::*;
 
 use crate::Error;
@@ -23,6 +23,7 @@ fields! {
     Presence { request = (RequestId(0)), is_invisible as "invisible" = false, users }
 
     Fetch { channel, after = (Seq(0)), epoch = current_epoch, limit = LIMIT, freshness: flat, is_current as "current" = false }
+    History { channel, position = (Seq(0)), epoch = current_epoch, limit = LIMIT, freshness: flat, is_forward as "forward" = false }
     Sync { after = (UserSeq(0)), epoch = current_epoch, limit = LIMIT, newest = false }
     Subscribe { channel, after = (Seq(0)), epoch = current_epoch, wants_digests as "digests" = false }
     Create { channel, class = (ChannelClass::Group), members }
@@ -69,6 +70,7 @@ fields! {
     Done {}
     MentionsPage { more, mentions }
     Listed { channel, more, head, events, changes }
+    HistoryPage { channel, more, head, after, last, messages, events, changes }
     CallState { channel, is_video as "video", call, participants }
     OnlineList { states }
     DeviceList { user_key, devices }
@@ -152,12 +154,13 @@ frames! {
         Members "MEMBERS" Describe "DESCRIBE" Configure "CONFIGURE" Moderate "MODERATE" Flag "FLAG" Mentions "MENTIONS"
         List "LIST" Online "ONLINE" Signal "SIGNAL" Call "CALL" Enroll "ENROLL" Devices "DEVICES" Claim "CLAIM" Keys "KEYS"
         Commit "COMMIT" ReadCommit "READ_COMMIT" Archive "ARCHIVE" ReadArchive "READ_ARCHIVE" Relay "RELAY"
+        History "HISTORY"
     }
     answers {
         Page "PAGE" Synced "SYNCED" Subscribed "SUBSCRIBED" Channel "CHANNEL" MembersPage "MEMBERS_PAGE"
         Settings "SETTINGS" Done "FLAGGED" MentionsPage "MENTIONS_PAGE" Listed "LISTED" OnlineList "ONLINE_LIST"
         CallState "CALL_STATE" DeviceList "DEVICE_LIST" KeyState "KEY_STATE" CommitPiece "COMMIT_PIECE"
-        ArchivePage "ARCHIVE_PAGE"
+        ArchivePage "ARCHIVE_PAGE" HistoryPage "HISTORY_PAGE"
     }
 }
 

@@ -101,11 +101,7 @@ impl Layout<'_> for Listed {
     fn write(&self, out: &mut impl Writer) {
         out.raw(&self.channel.0);
         out.varint(self.head.0);
-        out.varint(self.events.len() as u64);
-        for event in &self.events {
-            out.varint(event.seq.0);
-            event.write(out);
-        }
+        write_numbered(&self.events, out);
         out.varint(self.changes.len() as u64);
         self.changes.iter().for_each(|change| change.write(out));
     }
@@ -113,14 +109,27 @@ impl Layout<'_> for Listed {
     fn read(flags: u8, fields: &mut Reader<'_>) -> Result<Self, DecodeError> {
         let channel = fields.channel()?;
         let head = fields.seq()?;
-        let events = fields.list(LIST_EVENTS_MAX, 1 + PAGE_EVENT_LEN_MIN, "events", |fields| {
-            let seq = fields.seq()?;
-            Event::read(seq, fields)
-        })?;
+        let events = read_numbered(LIST_EVENTS_MAX, fields)?;
         let changes = fields.list(LIST_EVENTS_MAX, CHANGE_LEN_MIN, "changes", EventChange::read)?;
         if !EventChange::follow(&changes, events.iter().map(|event| event.seq)) {
             return Err(DecodeError::BadValue("changes"));
         }
         Ok(Self { channel, more: flags & FLAG_MORE != 0, head, events, changes })
     }
+}
+
+/// Writes a list of events, each after its number.
+pub(super) fn write_numbered(events: &[Event], out: &mut impl Writer) {
+    out.varint(events.len() as u64);
+    for event in events {
+        out.varint(event.seq.0);
+        event.write(out);
+    }
+}
+
+pub(super) fn read_numbered(most: usize, fields: &mut Reader<'_>) -> Result<Vec<Event>, DecodeError> {
+    fields.list(most, 1 + PAGE_EVENT_LEN_MIN, "events", |fields| {
+        let seq = fields.seq()?;
+        Event::read(seq, fields)
+    })
 }

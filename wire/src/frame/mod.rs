@@ -25,6 +25,7 @@ mod fetch;
 pub(crate) mod fields;
 mod flag;
 mod groups;
+mod history;
 mod hours;
 mod internal;
 mod keys;
@@ -70,6 +71,7 @@ pub use feed::{ChangeKinds, ChannelChange, Consumed, Consumer, FeedCursor, FeedP
 pub use fetch::{Fetch, Freshness, Page};
 pub use flag::{Done, Flag, FlagChange, InboxFlags, NotifyLevel};
 pub use groups::{CloseChannel, Invitation, Redeem, Summarize, Summary};
+pub use history::{History, HistoryPage};
 pub use hours::WorkingHours;
 pub use internal::*;
 pub use keys::*;

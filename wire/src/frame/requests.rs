@@ -36,6 +36,7 @@ requests! {
     0x2b Archive        "ARCHIVE"       Anyone    caller   Command  writes(1).storing(100),     Done,                             0;
     0x2c ReadArchive    "READ_ARCHIVE"  Anyone    caller   Read     reads(1),                   ArchivePage,                      ARCHIVE_SEGMENT_MAX + ARCHIVE_PAGE_MAX * 4;
     0x2d Relay          "RELAY"         Anyone    channel  Command  writes(1).storing(100),     Done,                             0;
+    0x2e History        "HISTORY"       Anyone    channel  Read     reads(1),                   Result<HistoryPage, ResetChannel>, FRAME;
 
     0x80 Register       "REGISTER"      Gateways  caller   Read     PAID,                       Registered,                       0;
     0x90 Listen         "LISTEN"        Gateways  caller   Read     PAID,                       Registered,                       0;
@@ -98,6 +99,7 @@ answers! {
     0x68 KeyState     "KEY_STATE";
     0x6a CommitPiece  "COMMIT_PIECE";
     0x6c ArchivePage  "ARCHIVE_PAGE";
+    0x6e HistoryPage  "HISTORY_PAGE";
 
     0xc0 Published    "PUBLISHED";
     0xc1 ResetChannel "RESET_CHANNEL";

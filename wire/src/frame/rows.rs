@@ -3,10 +3,11 @@
 use bytes::{Bytes, BytesMut};
 
 use super::fields::{Counter, Reader};
-use super::{Answer, Op, Publish, Published};
+use super::{Answer, Fetch, Freshness, History, Op, Publish, Published};
 use crate::allowance::{Price, writes};
 use crate::code::Code;
 use crate::error::DecodeError;
+use crate::ids::ChannelId;
 
 /// The first number that no frame of a client has.
 pub(super) const INTERNAL: u8 = 0x80;
@@ -261,6 +262,15 @@ impl Op {
         let mut fields = BytesMut::new();
         self.write(&mut fields);
         read(self.flags(), Reader::new(&fields)).map(drop).map_err(DecodeError::code)
+    }
+
+    /// The channel of a read that states how fresh its answer must be (contract C6), and that freshness.
+    pub fn freshness(&self) -> Option<(ChannelId, Freshness)> {
+        match *self {
+            Self::Fetch(Fetch { channel, freshness, .. })
+            | Self::History(History { channel, freshness, .. }) => Some((channel, freshness)),
+            _ => None,
+        }
     }
 
     /// The size of its fields between nodes, in bytes; for a send, the size of its content.

@@ -3,7 +3,7 @@
 use proptest::collection::vec;
 use proptest::prelude::*;
 use throng_wire::code::ClientRule;
-use throng_wire::frame::*;
+use throng_wire::frame::{History, *};
 use throng_wire::limits::*;
 use throng_wire::*;
 
@@ -427,8 +427,17 @@ pub(crate) fn client_op() -> impl Strategy<Value = Op> {
         freshness: freshness(),
         is_current: flag()
     });
+    let history = any_of!(History {
+        channel: channel(),
+        position: seq(),
+        epoch: epoch(),
+        limit: limit(),
+        freshness: freshness(),
+        is_forward: flag()
+    });
     prop_oneof![
         fetch,
+        history,
         any_of!(List { channel: channel(), selection: selection(), limit: 1u16..=50 }),
         any_of!(Sync { after: user_seq(), epoch: epoch(), limit: limit(), newest: flag() }),
         any_of!(Subscribe { channel: channel(), after: seq(), epoch: epoch(), wants_digests: flag() }),
@@ -475,6 +484,7 @@ pub(crate) fn client_answer() -> impl Strategy<Value = Answer> {
     prop_oneof![
         page,
         list,
+        history_page(),
         settings,
         Just(Done.into()),
         any_of!(Synced { cursor: user_seq(), more: flag(), entries: vec(entry(), 0..8) }),
@@ -488,6 +498,18 @@ pub(crate) fn client_answer() -> impl Strategy<Value = Answer> {
         any_of!(ResetChannel { channel: channel(), epoch: epoch(), floor: seq(), head: seq() }),
         any_of!(ResetInbox { epoch: epoch(), user_seq: user_seq() }),
     ]
+}
+
+/// A page whose range reaches beyond its events.
+fn history_page() -> impl Strategy<Value = Answer> {
+    (channel(), flag(), 0u64..1 << 20, number(), page_events()).prop_map(
+        |(channel, more, omitted, messages, (events, changes))| {
+            let after = Seq(events.first().map_or(0, |first| first.seq.0 - 1).saturating_sub(omitted));
+            let last = Seq(events.last().map_or(0, |last| last.seq.0) + omitted);
+            let head = Seq(last.0 + omitted);
+            HistoryPage { channel, more, head, after, last, messages, events, changes }.into()
+        },
+    )
 }
 
 /// What LIST asks for.

@@ -138,6 +138,13 @@ def valid(m):
         {"seq": 12, "state": "sent", "by": 0, "replies": 2, "reactions": counted}, {**erased, "by": 13}])
     add("listed-empty", "W-LIST-1", "LISTED", more=False, **listed, events=[], changes=[])
 
+    asked = {"request": 3, "channel": m.CHANNEL, "epoch": 1, "limit": 50}
+    add("history", "W-HIST-1", "HISTORY", position=0, freshness={"at_least": 20}, forward=False, **asked)
+    add("history-forward", "W-HIST-1", "HISTORY", position=7, freshness="linearizable", forward=True, **asked)
+    add("history-page", "W-HIST-2", "HISTORY_PAGE", more=True, **listed, after=7, last=20, messages=5, events=chosen[::-1], changes=[
+        {**erased, "by": 13}, {"seq": 12, "state": "sent", "by": 0, "replies": 2, "reactions": counted}])
+    add("history-page-empty", "W-HIST-3", "HISTORY_PAGE", more=True, **listed, after=13, last=20, messages=8, events=[], changes=[])
+
     add("sync", "W-SYNC-1", "SYNC", newest=False, request=4, after=0, epoch=1, limit=50)
     add("sync-newest", "W-SYNC-4", "SYNC", newest=True, request=4, after=0, epoch=1, limit=50)
     moved = {"channel": m.CHANNEL, "state": 0, "class": "group", "peer": None, "head": 9, "messages": 6,
@@ -393,6 +400,14 @@ def malformed(m):
     bad("list-flags-3", "W-FRAME-6", "PROTOCOL", b"\x20\x03\x03" + channel + b"\x01\x00", request=3)
     bad("listed-51", "W-FIELD-4", "LIMIT", listed + b"\x33" + (b"\x08" + bytes(9)) * 51 + b"\x00")
     bad("listed-other-change", "W-LIST-3", "PROTOCOL", listed + one + b"\x01\x07\x01\x00\x00\x00")
+    bad("history-limit-201", "W-FIELD-4", "LIMIT", b"\x2e\x00\x03" + channel + b"\x00\x01" + m.varint(201), request=3)
+    history = b"\x6e\x00\x03" + channel + b"\x0a"  # the head is 10; `after`, `last` and `messages` follow
+    bad("history-page-inverted", "W-HIST-5", "PROTOCOL", history + b"\x09\x08\x00\x00\x00")
+    bad("history-page-beyond-head", "W-HIST-5", "PROTOCOL", history + b"\x07\x0b\x00\x00\x00")
+    bad("history-page-event-before-range", "W-HIST-5", "PROTOCOL", history + b"\x08\x0a\x00" + one + b"\x00")
+    bad("history-page-event-after-range", "W-HIST-5", "PROTOCOL", history + b"\x00\x07\x00" + one + b"\x00")
+    bad("history-page-event-twice", "W-HIST-5", "PROTOCOL", history + b"\x07\x0a\x00\x02" + one[1:] * 2 + b"\x00")
+    bad("history-page-other-change", "W-HIST-5", "PROTOCOL", history + b"\x07\x0a\x00" + one + b"\x01\x09\x01\x00\x00\x00")
     bad("synced-201", "W-FIELD-4", "LIMIT", b"\x51\x00\x04\x08" + m.varint(201) + bytes(40 * 201))
     for flag, value in ((0, 0), (1, 4), (2, 2**48), (3, 2), (4, 2), (5, 2), (6, 0)):
         raw = b"\x1c\x00\x09" + channel + bytes([flag]) + m.varint(value)

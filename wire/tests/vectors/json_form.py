@@ -135,6 +135,7 @@ def rows(m, valid):
     short("PUBLISH", {**at, "client_msg_id": 1, "text": "hi"}, oldest=0, after=None, kind=0, attributes={}, body="6869",
           **{"try": False})
     short("FETCH", at, request=0, after=0, epoch=1, limit=50, freshness="linearizable", current=False)
+    short("HISTORY", at, request=0, position=0, epoch=1, limit=50, freshness="linearizable", forward=False)
     short("SUBSCRIBE", at, request=0, after=0, epoch=1, digests=False)
     short("SYNC", {}, request=0, after=0, epoch=1, limit=50, newest=False)
     short("CREATE", at, request=0, members=[], **{"class": "group"})

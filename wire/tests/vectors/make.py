@@ -216,6 +216,7 @@ FLAGGED = {  # types with a single flag, 0x01, which is shown as a field
     "SYNCED": (0x51, "more", [REQUEST, ("cursor", "varint"), ("entries", "entries")]),
     "MENTIONS_PAGE": (0x5D, "more", [REQUEST, ("mentions", "mentions")]),
     "LISTED": (0x60, "more", [REQUEST, ID, ("head", "varint"), ("events", "numbered_events"), ("changes", "changes")]),
+    "HISTORY_PAGE": (0x6E, "more", [REQUEST, ID, *varints("head after last messages"), ("events", "numbered_events"), ("changes", "changes")]),
     "MEMBERS_PAGE": (0x57, "more", [REQUEST, ID, ("members", "members")]),
 }
 
@@ -280,12 +281,21 @@ def moderate(fields):
     return bytes([0x1B, measure]) + layout(fields, [REQUEST, ID, ("user", "id"), change])
 
 
-def fetch(fields):
+def read_events(number, position, flag, fields):
+    """FETCH and HISTORY differ in the names of one field and of flag 0x04."""
     fresh = fields["freshness"]
     flags = {"stale": 0, "linearizable": 2}.get(fresh, 1) if isinstance(fresh, str) else 1
-    table = [REQUEST, ID, ("after", "varint"), ("epoch", "varint"), ("limit", "varint")]
+    table = [REQUEST, ID, (position, "varint"), ("epoch", "varint"), ("limit", "varint")]
     tail = varint(fresh["at_least"]) if flags == 1 else b""
-    return bytes([0x10, flags | (0x04 if fields["current"] else 0)]) + layout(fields, table) + tail
+    return bytes([number, flags | (0x04 if fields[flag] else 0)]) + layout(fields, table) + tail
+
+
+def fetch(fields):
+    return read_events(0x10, "after", "current", fields)
+
+
+def history(fields):
+    return read_events(0x2E, "position", "forward", fields)
 
 
 def page(fields):

@@ -66,11 +66,14 @@ impl Channel {
         (member, now): (&MemberRecord, ServerTs),
         publish: &Publish,
         action: &Action<'_>,
+        version: u8,
     ) -> Result<Result<Option<Plan>, Cause>, Fatal> {
         let number = member.number;
         let seq = match *action {
             Action::Message if publish.attributes.as_ref().is_empty() => return Ok(Ok(None)),
-            Action::Message => return self.plan_reply(state, replica, number, publish.attributes.as_ref()),
+            Action::Message => {
+                return self.plan_reply(state, replica, number, publish.attributes.as_ref(), version);
+            }
             Action::Edit { target } | Action::Delete { target } | Action::ReactEncrypted { target } => target,
             Action::React { target, .. } | Action::Pin { target, .. } => target,
         };
@@ -181,6 +184,7 @@ impl Channel {
         replica: Replica,
         number: MemberNo,
         attributes: AttributesRef<'_>,
+        version: u8,
     ) -> Result<Result<Option<Plan>, Cause>, Fatal> {
         if attributes.reply_to().is_some_and(|event| event > self.head) {
             return Ok(Err(Cause::NoMessage));
@@ -195,7 +199,7 @@ impl Channel {
         if target.is_erased() && changed.replies == 0 {
             return Ok(Err(Cause::NoThread));
         }
-        self.add_reply((state, replica), &mut changed, &target.event, (number, attributes))?;
+        self.add_reply((state, replica), &mut changed, &target.event, (number, attributes), version)?;
         Ok(Ok(Some(Plan { target, changed, effect: Effect::Reply })))
     }
 

@@ -24,6 +24,7 @@ mod dedup;
 mod devices;
 mod erasure;
 mod event_row;
+mod history;
 mod invitations;
 mod key_epoch;
 mod members;

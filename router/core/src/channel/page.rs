@@ -1,10 +1,12 @@
 //! Reading a channel's events.
 
+use core::ops::Range;
+
 use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::EventChange;
 use throng_wire::event::Event;
-use throng_wire::frame::{Mark, Reactor, Reactors, ReactorsPage, Selection};
+use throng_wire::frame::{Reactor, Reactors, ReactorsPage, Selection};
 use throng_wire::ids::{MemberNo, Seq, ServerTs};
 use throng_wire::limits::{FRAME_OVERHEAD_MAX, PAGE_EVENTS_MAX, REACTORS_MAX};
 
@@ -23,7 +25,7 @@ const PAGE_HEADER: usize = 64;
 const EVENT_HEADER: usize = 8 + 1 + 8 + 8 + 1 + 16 + 4 + 8;
 
 /// Event rows read at a time.
-const SCAN_ROWS: usize = 32;
+pub(super) const SCAN_ROWS: usize = 32;
 
 /// The limits of one page.
 #[derive(Clone, Copy, Debug)]
@@ -45,7 +47,7 @@ impl PageLimits {
 pub(crate) struct Page {
     limits: PageLimits,
     bytes: usize,
-    /// Number of messages before the first event.
+    /// Number of messages before the oldest event.
     pub(crate) messages: u64,
     pub(crate) events: Vec<Event>,
     /// What later events have changed in them.
@@ -55,7 +57,7 @@ pub(crate) struct Page {
 }
 
 impl Page {
-    fn new(limits: PageLimits) -> Self {
+    pub(super) fn new(limits: PageLimits) -> Self {
         Self { limits, bytes: 0, messages: 0, events: Vec::new(), changes: Vec::new(), read: Vec::new() }
     }
 
@@ -63,18 +65,30 @@ impl Page {
     fn add<S: StateRead>(&mut self, stored: StoredEvent, shown: &mut Shown<'_, S>) -> Result<bool, Fatal> {
         let before = stored.messages_before();
         let (event, change) = shown.show(stored)?;
+        Ok(self.push(before, event, change))
+    }
+
+    /// Adds an event that has this many messages `before` it; returns false if it does not fit.
+    pub(super) fn push(&mut self, before: u64, event: Event, change: Option<EventChange>) -> bool {
         let bytes = EVENT_HEADER + event.content_len() + change.as_ref().map_or(0, EventChange::len_max);
-        let full = self.events.len() >= self.limits.events || self.bytes + bytes > self.limits.bytes;
+        let full = self.room() == 0 || self.bytes + bytes > self.limits.bytes;
         if full && !self.events.is_empty() {
-            return Ok(false);
+            return false;
         }
-        if self.events.is_empty() {
-            self.messages = before;
-        }
+        self.messages = if self.events.is_empty() { before } else { self.messages.min(before) };
         self.bytes += bytes;
         self.events.push(event);
         self.changes.extend(change);
-        Ok(true)
+        true
+    }
+
+    /// How many more events it may have.
+    pub(super) fn room(&self) -> usize {
+        self.limits.events - self.events.len()
+    }
+
+    pub(super) fn hide_origins(&mut self, member: MemberNo) {
+        self.events.iter_mut().filter(|event| event.sender != member).for_each(|event| event.origin = None);
     }
 }
 
@@ -198,7 +212,7 @@ impl Channel {
         let range = (visible.floor, end);
         let listed = self.changes.listed(state, replica, &self.id, list, range, limits.events + 1)?;
         let mut page = Page::new(limits);
-        for &Mark { seq, .. } in &listed {
+        for &(seq, _) in &listed {
             let mut shown = Shown::new(self, state, replica, (member, visible), true, seq.next());
             if !page.add(self.stored(state, replica, seq)?, &mut shown)? {
                 break;
@@ -242,33 +256,48 @@ impl Channel {
         page: &mut Page,
         shown: &mut Shown<'_, S>,
     ) -> Result<(), Fatal> {
-        while from < end && page.events.len() < page.limits.events {
-            let room = page.limits.events - page.events.len();
-            let limit = SCAN_ROWS.min(room).min((end.0 - from.0) as usize);
-            let [low, high] =
-                [from, Seq(from.0 + limit as u64)].map(|seq| keys::event(replica, &self.id, seq));
-            let rows = state.scan_dense(Table::Events, &low, &high, limit)?;
-            if rows.len() < limit {
-                return Err(Fatal::CorruptRow("event range: a number is missing"));
-            }
-            for (key, value) in rows {
-                if key[..] != *keys::event(replica, &self.id, from) {
-                    return Err(Fatal::CorruptRow("event range: a number is missing"));
-                }
-                let stored = event_row::decode_event(from, &value)?;
+        while from < end && page.room() > 0 {
+            let to = end.0.min(from.0 + SCAN_ROWS.min(page.room()) as u64);
+            for stored in self.stored_range(state, replica, from.0..to)? {
                 page.read.push(stored.clone());
                 if !page.add(stored, shown)? {
                     return Ok(());
                 }
-                from = from.next();
             }
+            from = Seq(to);
         }
         Ok(())
     }
-}
 
-impl Page {
-    fn hide_origins(&mut self, member: MemberNo) {
-        self.events.iter_mut().filter(|event| event.sender != member).for_each(|event| event.origin = None);
+    /// Consecutive events between floor and head, as they are stored.
+    pub(super) fn stored_range(
+        &self,
+        state: &impl StateRead,
+        replica: Replica,
+        range: Range<u64>,
+    ) -> Result<Vec<StoredEvent>, Fatal> {
+        let count = (range.end - range.start) as usize;
+        if count == 1 {
+            return Ok(vec![self.stored(state, replica, Seq(range.start))?]); // a scan costs more
+        }
+        let mut events = Vec::with_capacity(count);
+        let on_disk = range.start..range.end.min(self.recent_first().0);
+        if !on_disk.is_empty() {
+            let key = |seq| keys::event(replica, &self.id, Seq(seq));
+            let wanted = (on_disk.end - on_disk.start) as usize;
+            let rows = state.scan_dense(Table::Events, &key(on_disk.start), &key(on_disk.end), wanted)?;
+            if rows.len() < wanted {
+                return Err(Fatal::CorruptRow("event range: a number is missing"));
+            }
+            for (seq, (found, row)) in on_disk.zip(rows) {
+                if found[..] != *key(seq) {
+                    return Err(Fatal::CorruptRow("event range: a number is missing"));
+                }
+                events.push(event_row::decode_event(Seq(seq), &row)?);
+            }
+        }
+        let in_memory = count - events.len();
+        events.extend(self.recent_after(Seq(range.start - 1)).take(in_memory).cloned());
+        Ok(events)
     }
 }

@@ -13,8 +13,7 @@ use super::dedup::{Lookup, Record, Sent};
 use super::devices::DeviceKey;
 use super::rights::{Operation, authorize};
 use super::{Channel, Disk, Draft, MemberRecord};
-use crate::entry::GroupLimits;
-use crate::entry::Publish;
+use crate::entry::{GroupLimits, HISTORY_VERSION, Publish};
 use crate::fatal::Fatal;
 use crate::limits::{DEVICES_PER_MEMBER_KEPT, DEVICES_PER_MEMBER_MAX};
 use crate::outcome::Outcome;
@@ -35,7 +34,7 @@ fn is_paced(publish: &Publish) -> bool {
 }
 
 impl Channel {
-    /// Applies a send.
+    /// Applies a send from an entry of this machine `version`.
     ///
     /// The dedup record is checked before membership, because it outlives membership: if a removed member retries a
     /// stored send, the retry gets the original number (C3) and reveals nothing but the member's own message (C7). A
@@ -45,6 +44,7 @@ impl Channel {
         state: &impl StateRead,
         replica: Replica,
         (ts, limits): (ServerTs, &GroupLimits),
+        version: u8,
         publish: Publish,
         are_blobs_available: bool,
     ) -> Result<Outcome, Fatal> {
@@ -88,7 +88,7 @@ impl Channel {
                 if let Err(refusal) = self.may_send((state, replica), (&member, now), &publish)? {
                     return Ok(refusal);
                 }
-                let plan = match self.plan(state, replica, (&member, now), &publish, &action)? {
+                let plan = match self.plan(state, replica, (&member, now), &publish, &action, version)? {
                     Ok(plan) => plan,
                     Err(cause) => return Ok(Outcome::Refused(cause)),
                 };
@@ -102,11 +102,21 @@ impl Channel {
                 let outcome = self.publish_new(ts, key, publish, hash);
                 if let Some(plan) = plan {
                     self.carry_out(state, replica, number, plan)?;
+                    self.record_omitted((state, replica), version)?;
                 }
                 self.accept_implicitly((state, replica), ts, &member)?;
                 outcome
             }
         })
+    }
+
+    /// Adds the newest event to a run, if pages of messages omit it.
+    fn record_omitted(&mut self, disk: Disk<'_>, version: u8) -> Result<(), Fatal> {
+        let is_omitted = self.recent.back().is_some_and(|stored| stored.event.is_omitted_from_history());
+        if is_omitted && version >= HISTORY_VERSION && !self.id.is_encrypted() {
+            self.changes.omit(disk, &self.id, self.floor, self.head)?;
+        }
+        Ok(())
     }
 
     /// Loads the sender's record and dedup record, and the members whose inboxes the send will move.

@@ -33,6 +33,9 @@ impl Channel {
             assert_eq!(self.floor, end, "every event was passed");
         }
         self.changes.retain(state, replica, &self.id, (before, self.floor))?;
+        if self.last_changed > Seq(0) {
+            self.changes.retain_runs((state, replica), &self.id, (before, self.floor))?;
+        }
         Ok(Some(before))
     }
 

@@ -42,6 +42,8 @@ struct Ahead {
     next: Seq,
     /// The end of the page at the latest.
     end: Seq,
+    /// Whether a read has brought rows of messages that the page omits. Each further row is then read on its own.
+    is_sparse: bool,
 }
 
 impl<'a, S: StateRead> Shown<'a, S> {
@@ -56,8 +58,15 @@ impl<'a, S: StateRead> Shown<'a, S> {
         end: Seq,
     ) -> Self {
         let is_current = is_current && is_present;
-        let ahead = Ahead { rows: VecDeque::new(), next: Seq(0), end };
+        let ahead = Ahead { rows: VecDeque::new(), next: Seq(0), end, is_sparse: false };
         Self { channel, state, replica, reader, floor, is_current, ahead, newest_edits: BTreeMap::new() }
+    }
+
+    /// Continues with events before `end`, which may be older than the previous ones.
+    pub(super) fn restart(&mut self, end: Seq) {
+        self.ahead.rows.clear();
+        self.ahead.next = Seq(0);
+        self.ahead.end = end;
     }
 
     /// Returns an event as the reader sees it, and what has changed in it.
@@ -150,9 +159,16 @@ impl<'a, S: StateRead> Shown<'a, S> {
         if let Some(changed) = self.channel.changes.in_memory(seq) {
             return Ok(Some(changed.clone()));
         }
-        let Ahead { rows, next, end } = &mut self.ahead;
+        let Channel { id, changes, .. } = self.channel;
+        let Ahead { rows, next, end, is_sparse } = &mut self.ahead;
+        while let Some((passed, _)) = rows.pop_front_if(|(row, _)| *row < seq) {
+            *is_sparse |= changes.in_memory(passed).is_none();
+        }
+        if *is_sparse && *next <= seq {
+            return changes.message(self.state, self.replica, id, seq).map(Some);
+        }
         while *next <= seq {
-            let key = |seq| keys::changed(self.replica, &self.channel.id, seq);
+            let key = |seq| keys::changed(self.replica, id, seq);
             let found = self.state.scan(Table::Objects, &key(seq), &key(*end), SCAN_ROWS)?;
             let is_last = found.len() < SCAN_ROWS;
             for (key, row) in found {
@@ -160,9 +176,6 @@ impl<'a, S: StateRead> Shown<'a, S> {
                 rows.push_back((seq, Changed::decode(&row)?));
             }
             *next = rows.back().filter(|_| !is_last).map_or(*end, |(last, _)| last.next());
-        }
-        while rows.front().is_some_and(|(row, _)| *row < seq) {
-            rows.pop_front();
         }
         Ok(rows.pop_front_if(|(row, _)| *row == seq).map(|(_, changed)| changed))
     }

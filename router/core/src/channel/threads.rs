@@ -9,6 +9,7 @@ use throng_wire::peer::ThreadReply;
 
 use super::changes::Changed;
 use super::{Channel, Disk};
+use crate::entry::HISTORY_VERSION;
 use crate::fatal::Fatal;
 use crate::limits::THREAD_FOLLOWERS_MAX;
 use crate::state::keys::Replica;
@@ -21,6 +22,7 @@ impl Channel {
         thread: &mut Changed,
         first: &Event,
         (sender, reply): (MemberNo, AttributesRef<'_>),
+        version: u8,
     ) -> Result<(), Fatal> {
         thread.replies = thread.replies.saturating_add(1);
         let mut joining = reply.mentions();
@@ -32,6 +34,12 @@ impl Channel {
                 thread.followers.retain(|other| *other != member);
                 thread.followers.push(member);
             }
+        }
+        // The author is the oldest follower, and would be dropped first. An earlier version may have dropped it already.
+        let is_full = thread.followers.len() >= THREAD_FOLLOWERS_MAX;
+        if is_full && version >= HISTORY_VERSION && self.members.present_user(disk, first.sender)?.is_some() {
+            thread.followers.retain(|other| *other != first.sender);
+            thread.followers.push(first.sender);
         }
         thread.followers.drain(..thread.followers.len().saturating_sub(THREAD_FOLLOWERS_MAX));
         Ok(())
@@ -55,7 +63,8 @@ impl Channel {
             return Ok(None);
         }
         let range = (first, through.min(self.head).next());
-        Ok(self.changes.listed(state, replica, &self.id, first, range, 1)?.pop())
+        let newest = self.changes.listed(state, replica, &self.id, first, range, 1)?.pop();
+        Ok(newest.map(|(seq, messages)| Mark { seq, messages }))
     }
 
     /// Describes a reply for the inboxes. `None` for other events, and if retention has deleted the first message.
@@ -66,8 +75,9 @@ impl Channel {
         event: &Event,
     ) -> Result<Option<ThreadReply>, Fatal> {
         let attributes = event.attributes.as_ref();
-        let Some(first) = attributes.thread() else { return Ok(None) };
-        let Some(reply) = self.newest_reply(state, replica, first, event.seq)? else { return Ok(None) };
+        let Some(first) = attributes.thread().filter(|first| *first >= self.floor) else { return Ok(None) };
+        let number = self.changes.number_in(state, replica, &self.id, (first, event.seq))?;
+        let Some(reply) = number.map(|messages| Mark { seq: event.seq, messages }) else { return Ok(None) };
         let start = self.stored(state, replica, first)?.event;
         let disk: Disk<'_> = (state, replica);
         let users = |members: Vec<MemberNo>| -> Result<Vec<UserId>, Fatal> {

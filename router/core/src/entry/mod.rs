@@ -26,7 +26,7 @@ use crate::limits::{ENTRY_COMMANDS_MAX, TS_MAX};
 
 pub use command::*;
 pub use group_limits::GroupLimits;
-pub use version::{FIRST_VERSION, VERSION, Versions};
+pub use version::{FIRST_VERSION, HISTORY_VERSION, VERSION, Versions};
 
 pub(crate) use field::{Field, class_byte, class_of, layouts, read_list};
 pub(crate) use parts::{Content, PART_HEADER_LEN, read_content, write_parts, write_split};
@@ -104,7 +104,7 @@ impl EntryBuilder {
     }
 
     /// Keeps machines of older versions from applying the entry.
-    pub(crate) fn require(&mut self, version: u8) {
+    pub fn require(&mut self, version: u8) {
         self.version = self.version.max(version);
     }
 }

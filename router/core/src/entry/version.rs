@@ -6,7 +6,7 @@
 /// An entry carries the lowest version whose machines apply it in the same way as this one. Nodes of two versions can
 /// therefore share a cluster: commands that only the newer version knows are not proposed before all nodes run it
 /// ([`crate::meta::Meta::is_open`]).
-pub const VERSION: u8 = RETENTION_VERSION + cfg!(feature = "next-version") as u8;
+pub const VERSION: u8 = HISTORY_VERSION + cfg!(feature = "next-version") as u8;
 
 /// The version of all commands that name no other.
 pub const FIRST_VERSION: u8 = 1;
@@ -14,6 +14,9 @@ pub const FIRST_VERSION: u8 = 1;
 /// The version of retention and holds. No released program lacks them: this gate exists so that tests and the simulator
 /// exercise clusters of two versions.
 pub(crate) const RETENTION_VERSION: u8 = 2;
+
+/// The version from which edits, reactions and replies are recorded in runs for pages of messages, and a thread keeps its author.
+pub const HISTORY_VERSION: u8 = 3;
 
 /// Versions of the replicated machines that a node supports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

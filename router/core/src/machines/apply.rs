@@ -95,7 +95,7 @@ impl<S: StateRead> Machines<S> {
         let passed = if is_time_in_doubt { ServerTs(0) } else { ts };
         self.expire_blobs(shard, passed)?;
         for command in commands {
-            outcomes.push(self.command(shard, (ts, passed), command, effects)?);
+            outcomes.push(self.command(shard, (ts, passed), version, command, effects)?);
         }
         let version = self.version_to_write(version);
         self.shards[shard.0 as usize].advance(at, version);
@@ -108,12 +108,13 @@ impl<S: StateRead> Machines<S> {
         &mut self,
         shard: ShardId,
         (ts, passed): (ServerTs, ServerTs),
+        version: u8,
         command: Command,
         effects: &mut impl Effects,
     ) -> Result<Outcome, Fatal> {
         match command {
             Command::Noop => Ok(Outcome::Done),
-            Command::Publish(publish) => self.publish(shard, ts, publish, effects),
+            Command::Publish(publish) => self.publish(shard, ts, version, publish, effects),
             Command::Create(create) => self.create(shard, ts, (&create, create.user), effects),
             Command::CreateManaged(create) => self.create(shard, ts, (&create, UserId::SERVICE), effects),
             Command::Join(change) => self.join(shard, ts, (&change, false), effects),
@@ -196,6 +197,7 @@ impl<S: StateRead> Machines<S> {
         &mut self,
         shard: ShardId,
         ts: ServerTs,
+        version: u8,
         publish: Publish,
         effects: &mut impl Effects,
     ) -> Result<Outcome, Fatal> {
@@ -213,7 +215,8 @@ impl<S: StateRead> Machines<S> {
         let sender = publish.user;
         let blobs =
             Affected::by(&publish, (channel, &self.shards[shard.0 as usize].blobs), &self.state, replica)?;
-        let outcome = channel.publish(&self.state, replica, (ts, &limits), publish, blobs.are_available)?;
+        let outcome =
+            channel.publish(&self.state, replica, (ts, &limits), version, publish, blobs.are_available)?;
         let freed = channel.take_freed();
         self.recent.forget(freed);
         if let Some(message) = changed.filter(|_| channel.head > before) {

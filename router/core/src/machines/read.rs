@@ -5,8 +5,8 @@ use throng_storage_core::state::StateRead;
 use throng_wire::cause::Cause;
 use throng_wire::event::Event;
 use throng_wire::frame::{
-    ChannelClass, Member, MemberList, Progress, Reactors, ReactorsPage, Role, Selection, SharePage,
-    SharedPage, Summarize, Summary, SyncEntry,
+    ChannelClass, History, HistoryPage, Member, MemberList, Progress, Reactors, ReactorsPage, Role,
+    Selection, SharePage, SharedPage, Summarize, Summary, SyncEntry,
 };
 use throng_wire::ids::{ChannelId, DeviceId, MemberNo, Seq, ServerTs, ShardId, Tenant, UserId, UserSeq};
 use throng_wire::limits::{CHATS_MAX, READERS_MAX};
@@ -145,6 +145,22 @@ impl<S: StateRead> Machines<S> {
             kept.for_each(|stored| self.recent.add(key, super::event_bytes(stored)));
         }
         Ok(PageView { head, messages, events, changes })
+    }
+
+    /// A page of messages for a present or former member.
+    ///
+    /// # Errors
+    /// [`Fatal`] if the state store cannot be read.
+    pub fn read_history(
+        &mut self,
+        request: &History,
+        member: MemberNo,
+        body_max: usize,
+    ) -> Result<HistoryPage, Fatal> {
+        let key = self.find_channel(&request.channel)?.expect("the caller read the channel before");
+        let replica = self.shard(ShardId::of_channel(&request.channel, self.shard_count())).replica;
+        let limits = PageLimits::new(request.limit, body_max);
+        self.channels.get(key).expect("it was found").history(&self.state, replica, member, request, limits)
     }
 
     /// A page for many readers, which a present member has asked for; `None` if it cannot be shared.

@@ -25,8 +25,8 @@ use crate::channel::takes_kept_id;
 use crate::context::Link;
 use crate::entry::{
     Change, Close, Collected, Command, Configure, Consumed, Create, EntryBuilder, EraseMessages, Flag,
-    HideReads, LogOut, MarkThread, Moderate, Push, Quiet, RETENTION_VERSION, Read, Redeem, Retain, SetListed,
-    SetPhoto, Upload, VERSION, knows_content,
+    HISTORY_VERSION, HideReads, LogOut, MarkThread, Moderate, Push, Quiet, RETENTION_VERSION, Read, Redeem,
+    Retain, SetListed, SetPhoto, Upload, VERSION, knows_content,
 };
 use crate::limits::{BUSY_RETRY_MS, UNAVAILABLE_RETRY_MS, UNFLUSHED_BYTES_MAX, UNHURRIED_MARKS_MAX};
 use crate::machines::Effects;
@@ -96,6 +96,9 @@ impl<S: StateRead> Router<S> {
                 }
                 let salt = self.salts.draw();
                 let content = (kind, attributes.as_ref(), &body[..]);
+                // Until every node has this version, edits, reactions and replies are applied as in the earlier ones.
+                let is_about_message = kind != EventKind::MESSAGE || attributes.as_ref().thread().is_some();
+                let version = (is_about_message && self.allows(HISTORY_VERSION)).then_some(HISTORY_VERSION);
                 self.command(
                     shard,
                     link,
@@ -111,6 +114,9 @@ impl<S: StateRead> Router<S> {
                             salt,
                             content,
                         );
+                        if let Some(version) = version {
+                            entry.require(version);
+                        }
                     },
                 );
             }

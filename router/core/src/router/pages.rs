@@ -7,7 +7,7 @@ use throng_wire::link::{Answer, Op};
 
 use super::Router;
 
-/// Observes the reads for FETCH and LIST. It has no influence on the router.
+/// Observes the reads for FETCH, HISTORY and LIST. It has no influence on the router.
 pub trait PageObserver: Send {
     /// The router begins to work on such a request. If the request is refused or has to wait for a read index or a load, no
     /// `end` follows. After the wait, `begin` is called again.
@@ -19,7 +19,7 @@ pub trait PageObserver: Send {
 }
 
 pub(super) fn is_page(op: &Op) -> bool {
-    matches!(op, Op::Fetch(_) | Op::SharePage(_) | Op::List(_))
+    matches!(op, Op::Fetch(_) | Op::History(_) | Op::SharePage(_) | Op::List(_))
 }
 
 /// The router's observer, if it has one.
@@ -34,8 +34,10 @@ impl Pages {
     }
 
     pub(super) fn end(&mut self, result: &Result<Answer, Cause>, loading_since: Option<Instant>) {
-        if let (Ok(Answer::Page(_) | Answer::SharedPage(_) | Answer::Listed(_)), Some(observer)) =
-            (result, &mut self.0)
+        if let (
+            Ok(Answer::Page(_) | Answer::HistoryPage(_) | Answer::SharedPage(_) | Answer::Listed(_)),
+            Some(observer),
+        ) = (result, &mut self.0)
         {
             observer.end(loading_since);
         }

@@ -8,9 +8,9 @@ use throng_base::planted::{Bug, is_planted, noted};
 use throng_storage_core::state::StateRead;
 use throng_wire::cause::Cause;
 use throng_wire::frame::{
-    Blob, ChatList, Done, Fetch, Freshness, Inbox, List, Listed, Member, Members, MembersPage, MentionsPage,
-    Page, Progress, Register, Registered, ResetChannel, ResetInbox, Settings, SharePage, Subscribe,
-    Subscribed, Sync, SyncEntry, Synced, ThreadList, Users,
+    Blob, ChatList, Done, Fetch, Freshness, History, Inbox, List, Listed, Member, Members, MembersPage,
+    MentionsPage, Page, Progress, Register, Registered, ResetChannel, ResetInbox, Settings, SharePage,
+    Subscribe, Subscribed, Sync, SyncEntry, Synced, ThreadList, Users,
 };
 use throng_wire::ids::{ChannelId, Epoch, NodeId, Seq, ShardId, UserId, UserSeq};
 use throng_wire::limits::{
@@ -50,11 +50,17 @@ fn awaits_cuts(op: &Op) -> bool {
     }
 }
 
+/// Whether a channel lacks the event that a read asks for (SPEC W-FETCH-2). A former member sees no events after its removal, so
+/// it gets what it may read.
+fn is_behind(view: &ReadChannel, freshness: Freshness) -> bool {
+    matches!(freshness, Freshness::AtLeast(seq) if view.is_present && view.head < seq)
+}
+
 /// Loads what a request needs before it is queued.
 fn load_for_checks(machines: &mut Machines<impl StateRead>, request: &Request) -> Result<(), Fatal> {
     match &request.op {
-        Op::Fetch(fetch) if fetch.freshness != Freshness::Linearizable => {
-            machines.find_channel(&fetch.channel).map(drop)
+        op if let Some((channel, Freshness::Stale | Freshness::AtLeast(_))) = op.freshness() => {
+            machines.find_channel(&channel).map(drop)
         }
         Op::Register(_) | Op::Listen(_) => machines.find_user(request.tenant, &request.user).map(drop),
         _ => Ok(()),
@@ -149,7 +155,7 @@ impl<S: StateRead> Router<S> {
     /// Whether this replica can answer a read without a leader: it knows the channel and has applied everything that
     /// the read asks for. If the state cannot be read, the router stops.
     pub(super) fn can_serve_locally(&mut self, request: &Request) -> bool {
-        let Op::Fetch(Fetch { channel, .. }) = request.op else { return false };
+        let Some((channel, _)) = request.op.freshness() else { return false };
         let known = self.view(&channel, request).map(|view| view.is_some());
         let enough = known.and_then(|known| Ok(known && self.is_fresh_enough(request)?));
         enough.unwrap_or_else(|reason| {
@@ -163,18 +169,19 @@ impl<S: StateRead> Router<S> {
         if is_planted(Bug::ReadWithoutIndex) || self.holds_wall_clock_lease(&request.op, &request.user) {
             return Ok(true);
         }
-        Ok(match request.op {
+        Ok(match request.op.freshness() {
             // A deposed leader that does not know it yet must not report a missing channel: that answer is final, so it
             // needs a read index.
-            Op::Fetch(Fetch { channel, freshness: Freshness::Stale, .. }) => {
-                self.view(&channel, request)?.is_some()
-            }
-            Op::Fetch(Fetch { channel, freshness: Freshness::AtLeast(seq), .. }) => {
+            Some((channel, Freshness::Stale)) => self.view(&channel, request)?.is_some(),
+            Some((channel, Freshness::AtLeast(seq))) => {
                 self.view(&channel, request)?.is_some_and(|view| view.head >= seq)
             }
+            Some((_, Freshness::Linearizable)) => false,
             // These may be a little old, and go to all shards. A read index would wake every idle group.
-            Op::ReadFeed(_) | Op::ListReleased(_) | Op::Usage(_) | Op::FindExpired(_) => true,
-            _ => false,
+            None => matches!(
+                request.op,
+                Op::ReadFeed(_) | Op::ListReleased(_) | Op::Usage(_) | Op::FindExpired(_)
+            ),
         })
     }
 
@@ -253,6 +260,7 @@ impl<S: StateRead> Router<S> {
             Op::Members(members) => self.serve_members(request, *members),
             Op::Describe(describe) => self.serve_settings(request, describe.channel),
             Op::Fetch(fetch) => self.serve_fetch(request, *fetch),
+            Op::History(history) => self.serve_history(request, history),
             Op::SharePage(page) => self.serve_shared_page(request, *page),
             Op::List(list) => self.serve_list(request, *list),
             Op::Subscribe(subscribe) => self.serve_subscribe(shard, link, request, *subscribe),
@@ -404,8 +412,7 @@ impl<S: StateRead> Router<S> {
         if self.is_void(after, epoch, &view) || (after > view.head && !may_be_ahead) {
             return Ok(Ok(self.reset_channel(channel, &view)));
         }
-        // SPEC W-FETCH-2. A former member sees no events after its removal, so it gets what it may read.
-        if matches!(freshness, Freshness::AtLeast(seq) if view.is_present && view.head < seq) {
+        if is_behind(&view, freshness) {
             return Ok(Err(Cause::Unavailable));
         }
         if after >= view.head {
@@ -418,6 +425,17 @@ impl<S: StateRead> Router<S> {
         let page = self.machines.read_page(&channel, view.member, from, limit, body_max)?;
         let PageView { head, messages, events, changes } = page;
         Ok(Ok(Page { channel, head, messages, events, changes }.into()))
+    }
+
+    fn serve_history(&mut self, request: &Request, history: &History) -> Served {
+        let Some(view) = self.view(&history.channel, request)? else { return Ok(Err(Cause::NotMember)) };
+        if history.epoch != self.config.epoch {
+            return Ok(Ok(self.reset_channel(history.channel, &view)));
+        }
+        if is_behind(&view, history.freshness) {
+            return Ok(Err(Cause::Unavailable));
+        }
+        Ok(Ok(self.machines.read_history(history, view.member, self.config.body_max)?.into()))
     }
 
     /// Only the leader serves this, so the answer has its place in the stream of the channel's events.

@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use bytes::Bytes;
-use throng_router_core::entry::{Change, Command, Create, EntryBuilder, Publish};
+use throng_router_core::entry::{Change, Command, Create, EntryBuilder, Publish, VERSION};
 use throng_router_core::machines::{Effects, Machines, MemoryLimits};
 use throng_router_core::salt::Salt;
 use throng_router_core::{Applied, Outcome};
@@ -102,6 +102,8 @@ pub(crate) struct Replica {
     /// The log, from index 1.
     pub(crate) log: Vec<Bytes>,
     pub(crate) ts: u64,
+    /// The machine version of new entries.
+    pub(crate) version: u8,
     /// Number of the copy in use.
     copy: u32,
     memory: MemoryLimits,
@@ -118,20 +120,39 @@ impl Replica {
     pub(crate) fn with_memory(memory: MemoryLimits) -> Self {
         let disk = Disk::default();
         let machines = Machines::load(disk.clone(), &[0], 1, memory).expect("an empty disk");
-        Self { disk, machines, recorder: Recorder::default(), log: Vec::new(), ts: 1_000, copy: 0, memory }
+        Self {
+            disk,
+            machines,
+            recorder: Recorder::default(),
+            log: Vec::new(),
+            ts: 1_000,
+            version: VERSION,
+            copy: 0,
+            memory,
+        }
     }
 
     /// A replica of the same group that continues from copy `copy` on `disk`, a snapshot of `of`.
     pub(crate) fn from_copy(of: &Self, disk: Disk, copy: u32) -> Self {
         let memory = of.memory;
         let machines = Machines::load(disk.clone(), &[copy], 3, memory).expect("a readable disk");
-        Self { disk, machines, recorder: Recorder::default(), log: of.log.clone(), ts: of.ts, copy, memory }
+        Self {
+            disk,
+            machines,
+            recorder: Recorder::default(),
+            log: of.log.clone(),
+            ts: of.ts,
+            version: of.version,
+            copy,
+            memory,
+        }
     }
 
     /// Appends an entry with these commands to the log and applies it.
     pub(crate) fn apply(&mut self, commands: &[Command]) -> Vec<Outcome> {
         let mut entry = EntryBuilder::new();
         commands.iter().for_each(|command| entry.push(command));
+        entry.require(self.version);
         self.log.push(entry.seal(ServerTs(self.ts)));
         self.apply_from_log()
     }

@@ -145,6 +145,20 @@ fn plaintext_is_refused_and_the_group_goes_on() {
     assert_eq!(Vec::from_iter(added.flatten()), [Code::LIMIT]);
 }
 
+/// SPEC W-HIST-4.
+#[test]
+fn a_page_of_messages_omits_nothing_that_only_devices_can_apply() {
+    let mut scene = Scene::new(World::new(1, 4));
+    assert_eq!(scene.send(1), Ok(()));
+    let reaction = Content::reaction(Seq(5), Reaction { is_added: true, emoji: "👍" });
+    for change in [reaction, Content::edit(Seq(5), "")] {
+        assert_eq!(scene.publish(1, Content { body: header(2, 1).into(), ..change }), Ok(()));
+    }
+    let page =
+        scene.ask(2, crate::history::request(room(), 0, 3, false)).expect("a member").expect("this epoch");
+    assert_eq!(Vec::from_iter(page.events.iter().map(|event| event.seq.0)), [5, 6, 7]);
+}
+
 /// SPEC W-KEY-2, W-KEY-4.
 #[test]
 fn nothing_is_sent_until_a_commit_has_covered_each_change_of_members_and_devices() {

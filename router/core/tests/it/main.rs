@@ -18,6 +18,7 @@ mod flags;
 mod harness;
 mod hidden_history;
 mod hints;
+mod history;
 mod inbox;
 mod invitations;
 mod keeping;

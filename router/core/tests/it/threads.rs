@@ -1,7 +1,9 @@
 //! Which threads a user follows, and what counts as unread in them (SPEC W-THR-4, W-THR-5).
 
-use throng_router_core::entry::{Command, InboxUpdate, MarkThread, OutboxClear, SetListed};
-use throng_wire::frame::Mark;
+use throng_router_core::GroupLimits;
+use throng_router_core::entry::{Command, HISTORY_VERSION, InboxUpdate, MarkThread, OutboxClear, SetListed};
+use throng_router_core::limits::THREAD_FOLLOWERS_MAX;
+use throng_wire::frame::{ChannelClass, Mark, Selection};
 use throng_wire::ids::*;
 use throng_wire::limits::THREADS_MAX;
 use throng_wire::link::PeopleList;
@@ -10,6 +12,8 @@ use throng_wire::{Attributes, Content};
 use crate::changes::publish;
 use crate::harness::*;
 use crate::inbox::deliver;
+use crate::lists;
+use crate::member_rows::nth;
 
 /// A reply that may mention a member; 0 is everyone.
 pub(crate) fn reply(chat: ChannelId, from: u8, id: u64, first: u64, mention: Option<u32>) -> Command {
@@ -140,4 +144,51 @@ fn replies_count_once_whether_a_confirmation_is_late_or_lost() {
         deliver(&mut replica);
         assert_eq!(followed(&mut replica, 1), [[3, 2, 1, 1]], "lost: {is_lost}");
     }
+}
+
+/// SPEC W-THR-5.
+#[test]
+fn a_busy_thread_keeps_its_author_and_takes_it_back_after_an_upgrade() {
+    let others = 2..THREAD_FOLLOWERS_MAX as u32 + 12;
+    for version in [HISTORY_VERSION - 1, HISTORY_VERSION] {
+        let mut replica = Replica::new();
+        let chat = channel(1);
+        replica.version = version;
+        replica.one(Command::Limit(GroupLimits { small: 3, ..GroupLimits::default() }));
+        replica.one(create(chat, nth(1), ChannelClass::Open, &[]));
+        replica.apply(&Vec::from_iter(others.clone().map(|n| join(chat, nth(n), nth(n)))));
+        replica.one(send(chat, nth(1), 1, "Who is coming?"));
+        let first = u64::from(others.end);
+        let answer = |replica: &mut Replica, n: u32, id: u64| {
+            assert!(is_new(&replica.one(publish(chat, nth(n), id, lists::reply(first, "me")))));
+        };
+        let counted = |replica: &mut Replica| {
+            deliver(replica);
+            followed(replica, 1)[0][1]
+        };
+        others.clone().for_each(|n| answer(&mut replica, n, 1));
+        let replies = others.len() as u64;
+        assert_eq!(counted(&mut replica), replies);
+        answer(&mut replica, 2, 2);
+        assert_eq!(counted(&mut replica), replies + u64::from(version == HISTORY_VERSION));
+        replica.version = HISTORY_VERSION;
+        answer(&mut replica, 2, 3);
+        assert_eq!(counted(&mut replica), replies + 2);
+    }
+}
+
+#[test]
+fn a_reply_and_a_page_of_a_thread_read_the_same_rows_in_a_thread_of_any_length() {
+    let rows_read = |replies: u64| {
+        let mut replica = Replica::new();
+        let chat = channel(1);
+        replica.apply(&[group(1, &[1, 2]), send(chat, user(1), 1, "x")]);
+        (1..=replies).for_each(|id| assert!(is_new(&replica.one(reply(chat, 2, id, 3, None)))));
+        replica.write_without_flush(); // the rows are in memory and in the store
+        let before = replica.disk.2.get();
+        assert!(is_new(&replica.one(reply(chat, 2, replies + 1, 3, None))));
+        lists::list(&mut replica, 1, Selection::Thread { first: Seq(3), before: Seq(0) }, 10);
+        replica.disk.2.get() - before
+    };
+    assert_eq!(rows_read(500), rows_read(50));
 }

@@ -1,20 +1,20 @@
 //! Lists of a channel's messages: those that are pinned, and those of each thread. A list has one row for each message.
 
+use core::cmp::Reverse;
+
+use bytes::Bytes;
 use throng_storage_core::state::{StateRead, Table};
-use throng_wire::frame::Mark;
 use throng_wire::ids::{ChannelId, Seq};
 
+use super::merge::first_rows;
 use super::{Changes, ENTRY_BYTES, Slot};
 use crate::entry::Field;
 use crate::fatal::Fatal;
 use crate::state::batch::Batch;
 use crate::state::keys::{self, Replica};
 
-/// The list of pinned messages. All others have the number of the message with which their thread begins.
+/// The list of pinned messages. That of a thread has the number of the message with which the thread begins.
 pub(crate) const PINS: Seq = Seq(0);
-
-/// Rows read at a time.
-const SCAN_ROWS: usize = 64;
 
 impl Changes {
     /// Adds a message to a list with its number there, or removes it. Pinned messages all have 0.
@@ -27,38 +27,46 @@ impl Changes {
     /// The newest `limit` messages of a list from `floor` to the one before `end` with their numbers, newest first.
     pub(crate) fn listed(
         &self,
-        state: &impl StateRead,
+        state: &dyn StateRead,
         replica: Replica,
         channel: &ChannelId,
         list: Seq,
         (floor, end): (Seq, Seq),
         limit: usize,
-    ) -> Result<Vec<Mark>, Fatal> {
-        let recent = self.0.as_ref().map(|rows| &rows.listed);
-        let recent = recent.into_iter().flat_map(|rows| rows.range((list, floor)..(list, end.max(floor))));
-        let recent: Vec<_> = recent.map(|(&(_, seq), slot)| (seq, slot.value)).collect();
-        let mut found: Vec<_> =
-            recent.iter().filter_map(|&(seq, number)| Some(Mark { seq, messages: number? })).collect();
-        let mut next = end;
-        let mut stored = 0;
-        while next > floor && stored < limit {
-            let from = Seq(next.0 - 1);
-            let to = Seq(floor.0 - 1);
-            let key = |seq| keys::listed(replica, channel, list, seq);
-            let rows = state.scan(Table::Objects, &key(from), &key(to), SCAN_ROWS)?;
-            next = if rows.len() < SCAN_ROWS { floor } else { next };
-            for (key, row) in rows {
-                let seq = keys::seq_of_listed(&key).ok_or(Fatal::CorruptRow("listed.key"))?;
-                next = next.min(seq);
-                if recent.binary_search_by_key(&seq, |&(seq, _)| seq).is_err() {
-                    found.push(Mark { seq, messages: u64::from_row(&row, "listed")? });
-                    stored += 1;
-                }
-            }
+    ) -> Result<Vec<(Seq, u64)>, Fatal> {
+        if end <= floor {
+            return Ok(Vec::new());
         }
-        found.sort_unstable_by_key(|one| core::cmp::Reverse(one.seq));
-        found.truncate(limit);
-        Ok(found)
+        let recent = self.0.iter().flat_map(|rows| rows.listed.range((list, floor)..(list, end)).rev());
+        let recent = recent.map(|(&(_, seq), slot)| (Reverse(seq), slot.value));
+        let key_before = |seq: Seq| keys::listed(replica, channel, list, Seq(seq.0 - 1));
+        let stored = |after: Option<Reverse<Seq>>, count| {
+            let from = key_before(after.map_or(end, |Reverse(seq)| seq));
+            let decode = |(key, row): (Bytes, Bytes)| {
+                let seq = keys::seq_of_listed(&key).ok_or(Fatal::CorruptRow("listed.key"))?;
+                Ok((Reverse(seq), u64::from_row(&row, "listed")?))
+            };
+            state.scan(Table::Objects, &from, &key_before(floor), count)?.into_iter().map(decode).collect()
+        };
+        Ok(first_rows(recent, stored, limit)?
+            .into_iter()
+            .map(|(Reverse(seq), number)| (seq, number))
+            .collect())
+    }
+
+    /// The number of a message in a list, if it is there.
+    pub(crate) fn number_in(
+        &self,
+        state: &impl StateRead,
+        replica: Replica,
+        channel: &ChannelId,
+        (list, seq): (Seq, Seq),
+    ) -> Result<Option<u64>, Fatal> {
+        if let Some(slot) = self.0.as_ref().and_then(|rows| rows.listed.get(&(list, seq))) {
+            return Ok(slot.value);
+        }
+        let row = state.get(Table::Objects, &keys::listed(replica, channel, list, seq))?;
+        Ok(row.map(|row| u64::from_row(&row, "listed")).transpose()?)
     }
 }
 

@@ -3,7 +3,7 @@
 //! ```text
 //!   Objects  changed message: current text or deletion, number of members by emoji
 //!            reactions of a member to a message
-//!            lists: pinned messages, and the messages of each thread
+//!            lists: pinned messages, the messages of each thread, and the runs of omitted events
 //!   Events   row of a deleted message without its content, or of an edited one without its body
 //! ```
 //!
@@ -11,11 +11,14 @@
 //! are never changed have no rows and cost nothing.
 
 mod lists;
+mod merge;
+mod omitted;
 mod row;
 
 use core::ops::Bound;
 use std::collections::BTreeMap;
 
+use bytes::Bytes;
 use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::ids::{ChannelId, MemberNo, Seq};
@@ -26,6 +29,9 @@ use crate::entry::Field;
 use crate::fatal::Fatal;
 use crate::state::batch::Batch;
 use crate::state::keys::{self, Replica};
+
+use merge::first_rows;
+use omitted::NEWEST_FIRST;
 
 pub(crate) use lists::PINS;
 pub(crate) use row::{Changed, Current, Edit, OwnEmoji, decode_own};
@@ -107,22 +113,24 @@ impl Changes {
         channel: &ChannelId,
         (seq, after): (Seq, MemberNo),
         most: usize,
-    ) -> Result<(BTreeMap<MemberNo, OwnEmoji>, bool), Fatal> {
+    ) -> Result<(Vec<(MemberNo, OwnEmoji)>, bool), Fatal> {
         let of_message = (Bound::Excluded((seq, after)), Bound::Included((seq, MemberNo(u32::MAX))));
-        let newer = self.0.iter().flat_map(|rows| rows.reactions.range(of_message));
-        // Rows that are no longer true must not fill the page.
-        let limit = most + 1 + newer.clone().filter(|(_, slot)| slot.value.is_empty()).count();
-        let from = keys::reaction(replica, channel, seq, after).with(&[0]);
+        let recent = self.0.iter().flat_map(|rows| rows.reactions.range(of_message));
+        let recent = recent
+            .map(|(&(_, member), slot)| (member, Some(slot.value.clone()).filter(|own| !own.is_empty())));
         let to = keys::reactions(replica, channel, seq.next());
-        let mut found = BTreeMap::new();
-        for (key, row) in state.scan(Table::Objects, &from, &to, limit)? {
-            let member = key.last_chunk().ok_or(Fatal::CorruptRow("reaction.key"))?;
-            found.insert(MemberNo(u32::from_be_bytes(*member)), decode_own(&row)?);
-        }
-        found.extend(newer.map(|(&(_, member), slot)| (member, slot.value.clone())));
-        found.retain(|_, own| !own.is_empty());
+        let stored = |last: Option<MemberNo>, count| {
+            let from = keys::reaction(replica, channel, seq, last.unwrap_or(after)).with(&[0]);
+            let decode = |(key, row): (Bytes, Bytes)| {
+                let member = key.last_chunk().ok_or(Fatal::CorruptRow("reaction.key"))?;
+                Ok((MemberNo(u32::from_be_bytes(*member)), decode_own(&row)?))
+            };
+            state.scan(Table::Objects, &from, &to, count)?.into_iter().map(decode).collect()
+        };
+        let mut found = first_rows(recent, stored, most + 1)?;
         let more = found.len() > most;
-        Ok((found.into_iter().take(most).collect(), more))
+        found.truncate(most);
+        Ok((found, more))
     }
 
     /// An event without its content or body, if that was erased and the row may still have it.
@@ -147,7 +155,8 @@ impl Changes {
         let rows = self.0.get_or_insert_default();
         let seq = event.event.seq;
         if removes_reactions {
-            rows.reactions.retain(|&(other, _), _| other != seq);
+            let of_message = (seq, MemberNo(0))..(seq.next(), MemberNo(0));
+            rows.reactions.extract_if(of_message, |_, _| true).for_each(drop);
             rows.unreacted.push(seq);
         }
         rows.bytes += 2 * ENTRY_BYTES + event.event.content_len();
@@ -173,7 +182,9 @@ impl Changes {
         rows.messages = rows.messages.split_off(&to);
         rows.reactions = rows.reactions.split_off(&(to, MemberNo(0)));
         rows.erased = rows.erased.split_off(&to);
-        rows.listed.retain(|&(list, seq), _| seq >= to && (list == PINS || list >= to));
+        // The rows of runs are removed one by one, by `retain_runs`.
+        rows.listed
+            .retain(|&(list, seq), _| list >= NEWEST_FIRST || (seq >= to && (list == PINS || list >= to)));
         Ok(())
     }
 

@@ -21,7 +21,7 @@ pub(crate) struct Changed {
     pub(crate) reactions: Vec<(Box<str>, u32)>,
     /// Number of messages in the thread that begins with this one. Deleted ones count.
     pub(crate) replies: u32,
-    /// Those who have taken part in that thread, the latest last. Invariant: empty without replies.
+    /// Those who have taken part in that thread, in the order in which they are dropped. Invariant: empty without replies.
     pub(crate) followers: Vec<MemberNo>,
     /// The members whom edits have added to the mentions, each with its edit.
     pub(crate) mentions: Vec<(Seq, MemberNo)>,

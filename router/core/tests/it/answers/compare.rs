@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use throng_wire::frame::{
-    ChannelClass, Describe, Fetch, Freshness, List, Listed, MemberList, MemberProgress, Members, MembersPage,
-    Mentions, MentionsPage, Online, OnlineList, Page, PresenceStatus, Progress, ResetChannel, Selection,
-    Settings, Subscribed, Synced,
+    ChannelClass, Describe, Fetch, Freshness, History, List, Listed, MemberList, MemberProgress, Members,
+    MembersPage, Mentions, MentionsPage, Online, OnlineList, Page, PresenceStatus, Progress, ResetChannel,
+    Selection, Settings, Subscribed, Synced,
 };
 use throng_wire::link::{Answer, Op, ToGateway};
 use throng_wire::*;
@@ -33,6 +33,7 @@ impl Scene {
             let near = |seq: u64| seq.saturating_sub(2)..=seq + 1;
             for after in [0, head / 2, self.model.len()].into_iter().chain(near(floor)).chain(near(head)) {
                 [false, true].into_iter().for_each(|is_current| self.compare_page(who, after, is_current));
+                [false, true].into_iter().for_each(|is_forward| self.compare_history(who, after, is_forward));
                 self.compare_subscription(who, after);
             }
             self.compare_lists(who);
@@ -89,6 +90,49 @@ impl Scene {
         );
         let wanted = model.show(who, (after + 1..=last).take(LIMIT.into()), is_current);
         assert_eq!((shown(events), changes), wanted, "user {who} after {after}");
+    }
+
+    /// SPEC W-HIST-1, W-HIST-2, W-HIST-4.
+    fn compare_history(&mut self, who: u8, position: u64, is_forward: bool) {
+        let freshness = Freshness::Linearizable;
+        let limit = LIMIT / 4;
+        let request = History {
+            channel: channel(1),
+            position: Seq(position),
+            epoch: EPOCH,
+            limit,
+            freshness,
+            is_forward,
+        };
+        let found = self.ask(who, request.into());
+        let model = &self.model;
+        let Some(person) = model.people.get(&who) else { return assert_eq!(found, Err(Code::NOT_FOUND)) };
+        let Ok(Answer::HistoryPage(page)) = found else { panic!("{found:?}") };
+        let is_asked =
+            |seq: &u64| if is_forward { *seq > position } else { position == 0 || *seq < position };
+        let is_shown = |seq: &u64| {
+            model.present(who).is_none()
+                || ![EventKind::EDIT, EventKind::REACTION].contains(&model.event(*seq).1.kind)
+        };
+        let all: Vec<_> = (person.floor..=model.head(who)).filter(is_asked).filter(is_shown).collect();
+        let count = all.len().min(limit.into());
+        let wanted = if is_forward { &all[..count] } else { &all[all.len() - count..] };
+        let context = format!("user {who}, {request:?}");
+        assert!(
+            (page.after.0 + 1..=page.last.0).filter(is_shown).eq(wanted.iter().copied()),
+            "{context}: {page:?}"
+        );
+        assert!(page.after.0 + 1 >= person.floor, "{context}");
+        assert_eq!(
+            (page.more, page.head.0, page.messages),
+            (all.len() > count, model.head(who), model.mark(page.after.0).messages),
+            "{context}"
+        );
+        assert_eq!(
+            (shown(page.events), page.changes),
+            model.show(who, wanted.iter().copied(), true),
+            "{context}"
+        );
     }
 
     fn compare_subscription(&mut self, who: u8, after: u64) {
