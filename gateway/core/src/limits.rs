@@ -104,6 +104,12 @@ pub const CROWD_MIN: usize = 8;
 /// second.
 pub const NEWEST_PAGE_SLACK: usize = 50;
 
+/// The highest `limit` of a HISTORY that shares a page.
+pub const SHARED_HISTORY_EVENTS_MAX: u16 = 100;
+
+/// Omitted events that such a page may have. 100 + 50 + [`NEWEST_PAGE_SLACK`] = 200 events fill a page.
+pub const SHARED_HISTORY_SLACK: u64 = 50;
+
 /// Events to which the newest page of a channel may grow. Each answer copies them.
 pub const SHARED_PAGE_EVENTS_MAX: usize = 400;
 
@@ -113,7 +119,7 @@ pub const SHARED_PAGES_MAX: usize = 4_096;
 /// Limit on the shared pages that a loop keeps, in bytes: 100 full pages, or 800 screens of 50 short messages.
 pub const SHARED_PAGES_BYTES_MAX: usize = 8 << 20;
 
-/// Maximum number of FETCHes that wait for shared pages, 72 bytes each. Further ones are forwarded.
+/// Maximum number of requests that wait for shared pages, 128 bytes each. Further ones are forwarded.
 pub const PAGE_WAITERS_MAX: usize = 16_384;
 
 /// How many times larger than its reservation a page may be in the JSON form: text doubles at most, and the fields of

@@ -12,22 +12,24 @@
 //!
 //! Each new event moves the page that clients ask for when they open a channel. All FETCHes near the head therefore get
 //! their part of one page, which grows by the events that change neither its content nor its readers.
+//!
+//! A HISTORY for the newest messages is answered from such a page too, if that has enough events that it does not omit.
 
 use std::collections::BTreeMap;
 
 use throng_base::{Instant, Key};
-use throng_wire::frame::{Fetch, Frame, Freshness, Op, Page, SharePage, SharedPage};
+use throng_wire::frame::{Fetch, Frame, Freshness, History, HistoryPage, Op, Page, SharePage, SharedPage};
 use throng_wire::limits::PAGE_EVENTS_MAX;
 use throng_wire::link::Answer;
 use throng_wire::{ChannelId, Event, EventKind, MemberNo, RequestId, Seq, UserId};
 
 use crate::gateway::Gateway;
 use crate::gateway::pending::{Purpose, answer_size};
-use crate::gateway::reply::fit_page;
+use crate::gateway::reply::{fit_history, fit_page};
 use crate::hub::State;
 use crate::limits::{
-    CROWD_MIN, NEWEST_PAGE_SLACK, PAGE_WAITERS_MAX, SHARED_PAGE_EVENTS_MAX, SHARED_PAGE_LIFE,
-    SHARED_PAGES_BYTES_MAX, SHARED_PAGES_MAX,
+    CROWD_MIN, NEWEST_PAGE_SLACK, PAGE_WAITERS_MAX, SHARED_HISTORY_EVENTS_MAX, SHARED_HISTORY_SLACK,
+    SHARED_PAGE_EVENTS_MAX, SHARED_PAGE_LIFE, SHARED_PAGES_BYTES_MAX, SHARED_PAGES_MAX,
 };
 
 /// The pages that sessions have asked for recently.
@@ -47,6 +49,8 @@ pub(crate) struct Pages {
 enum PageId {
     /// The page at the head of a channel, with or without the flag `current`.
     Newest(ChannelId, bool),
+    /// The `current` page at the head for HISTORY. It is separate, so that FETCHes still share theirs if it has too few messages.
+    Messages(ChannelId),
     Older(SharePage),
 }
 
@@ -61,8 +65,33 @@ enum Entry {
     Unshared(Seq),
 }
 
-/// A FETCH for whose answer the session has reserved space.
-type Waiter = (Key, RequestId, Fetch);
+/// A request for whose answer the session has reserved space.
+#[derive(Clone, Copy, Debug)]
+struct Waiter {
+    key: Key,
+    request: RequestId,
+    /// The request, or for a HISTORY the events from which it is answered.
+    fetch: Fetch,
+    history: Option<History>,
+}
+
+impl Waiter {
+    fn op(&self) -> Op {
+        self.history.map_or(self.fetch.into(), Op::from)
+    }
+
+    /// Returns the answer for this user, if it is a part of a shared page.
+    fn answer(&self, shared: &SharedPage, user: UserId, frame_max: usize) -> Option<Answer> {
+        let mut page = part_of(shared, user, &self.fetch)?;
+        let Some(history) = &self.history else {
+            fit_page(frame_max, &mut page);
+            return Some(page.into());
+        };
+        let mut page = messages_of(page, history)?;
+        fit_history(frame_max, &mut page, false);
+        Some(page.into())
+    }
+}
 
 impl Pages {
     pub(crate) fn due(&self) -> Option<Instant> {
@@ -94,8 +123,9 @@ impl Pages {
     /// Adds consecutive events of one sender to the newest pages of their channel. A page that cannot take one keeps its
     /// head, and is therefore not shared any more.
     pub(crate) fn extend(&mut self, channel: ChannelId, events: &[Event], sender: UserId) {
-        for is_current in [false, true] {
-            let entry = self.entries.get_mut(&PageId::Newest(channel, is_current));
+        for id in [PageId::Newest(channel, false), PageId::Newest(channel, true), PageId::Messages(channel)] {
+            let is_current = id != PageId::Newest(channel, false);
+            let entry = self.entries.get_mut(&id);
             let Some((_, Entry::Read(shared, size))) = entry else { continue };
             for event in events {
                 let page = &mut shared.page;
@@ -126,18 +156,20 @@ impl Entry {
 }
 
 impl Gateway {
-    /// Answers a FETCH from a shared page, now or later. Returns false if it has to be forwarded.
-    pub(crate) fn share_page(&mut self, now: Instant, waiter: Waiter) -> bool {
-        let (key, _, fetch) = waiter;
+    /// Answers a FETCH or a HISTORY from a shared page, now or later. Returns false if the request has to be forwarded.
+    pub(crate) fn share_page(&mut self, now: Instant, key: Key, request: RequestId, op: &Op) -> bool {
+        let Some(waiter @ Waiter { fetch, history, .. }) = self.waiter(key, request, op) else {
+            return false;
+        };
         let Some((head, subscribers)) = self.shared_head(key, &fetch) else { return false };
         let is_newest = head.0 - fetch.after.0 <= (limit_of(&fetch) + NEWEST_PAGE_SLACK) as u64;
-        let (id, page) = match (is_newest, SharePage::from(fetch)) {
-            (true, page) => (
-                PageId::Newest(page.channel, page.is_current),
-                SharePage { limit: PAGE_EVENTS_MAX as u32, ..page },
-            ),
-            (false, page) => (PageId::Older(page), page),
+        let newest = SharePage { limit: PAGE_EVENTS_MAX as u32, ..fetch.into() };
+        let (id, page) = match history {
+            Some(_) => (PageId::Messages(fetch.channel), newest),
+            None if is_newest => (PageId::Newest(fetch.channel, fetch.is_current), newest),
+            None => (PageId::Older(fetch.into()), fetch.into()),
         };
+        let frame_max = self.config.frame_max();
         let pages = &mut self.pages;
         let has_room = pages.entries.len() < SHARED_PAGES_MAX;
         let may_wait = pages.waiters < PAGE_WAITERS_MAX;
@@ -150,7 +182,8 @@ impl Gateway {
             Some((until, Entry::Read(shared, _)))
                 if *until > now && shared.page.head == head && offset_in(&shared.page, &fetch).is_some() =>
             {
-                let own = self.sessions.get(key).and_then(|session| part_of(shared, session.user, &fetch));
+                let own =
+                    self.sessions.get(key).and_then(|session| waiter.answer(shared, session.user, frame_max));
                 return own.map(|own| self.answer_shared(now, waiter, own)).is_some();
             }
             Some((until, Entry::Unshared(after))) if *until > now && fetch.after <= *after => return false,
@@ -167,6 +200,30 @@ impl Gateway {
         pages.waiters += 1;
         self.submit(now, key, Purpose::SharedPage, page.into());
         true
+    }
+
+    /// Returns `None` for requests that are never shared.
+    fn waiter(&mut self, key: Key, request: RequestId, op: &Op) -> Option<Waiter> {
+        let history = match *op {
+            Op::Fetch(fetch) => return Some(Waiter { key, request, fetch, history: None }),
+            Op::History(history) if !history.is_forward && history.limit <= SHARED_HISTORY_EVENTS_MAX => {
+                history
+            }
+            _ => return None,
+        };
+        let History { channel, position, epoch, limit, freshness, .. } = history;
+        let all = Fetch {
+            channel,
+            after: Seq(0),
+            epoch,
+            limit: PAGE_EVENTS_MAX as u16,
+            freshness,
+            is_current: true,
+        };
+        let (head, _) = self.shared_head(key, &all)?;
+        let after = Seq(head.0.saturating_sub(u64::from(limit) + SHARED_HISTORY_SLACK));
+        let waiter = Waiter { key, request, fetch: Fetch { after, ..all }, history: Some(history) };
+        (position == Seq(0) || position > head).then_some(waiter)
     }
 
     /// Returns the newest event that the gateway has received and the number of subscribers, if this FETCH may be answered
@@ -188,50 +245,54 @@ impl Gateway {
             .then_some((head, subscribers))
     }
 
-    /// Handles the end of a request for a shared page. Without a page, each waiting FETCH is forwarded.
+    /// Handles the end of a request for a shared page. Without a page, each waiting request is forwarded.
     pub(crate) fn page_read(&mut self, now: Instant, page: SharePage, mut shared: Option<SharedPage>) {
-        shared.iter_mut().for_each(|shared| fit_page(self.config.frame_max(), &mut shared.page));
-        let id = PageId::Newest(page.channel, page.is_current);
-        let is_newest =
-            matches!(self.pages.entries.get(&id), Some((_, Entry::Reading(asked, _))) if *asked == page);
-        let id = if is_newest { id } else { PageId::Older(page) };
+        let frame_max = self.config.frame_max();
+        shared.iter_mut().for_each(|shared| fit_page(frame_max, &mut shared.page));
+        let is_reading = |id: &PageId| matches!(self.pages.entries.get(id), Some((_, Entry::Reading(asked, _))) if *asked == page);
+        let newest = [PageId::Newest(page.channel, page.is_current), PageId::Messages(page.channel)];
+        let id = newest.into_iter().find(is_reading).unwrap_or(PageId::Older(page));
         let Some(Entry::Reading(_, waiters)) = self.pages.set(now, id, Entry::Unshared(page.after)) else {
             return;
         };
         self.pages.waiters -= waiters.len();
         let (mut earlier, covered): (Vec<Waiter>, Vec<Waiter>) =
-            waiters.iter().partition(|(.., fetch)| fetch.after < page.after);
-        for waiter @ (key, request, fetch) in covered {
+            waiters.iter().partition(|waiter| waiter.fetch.after < page.after);
+        let mut is_used = false;
+        for waiter @ Waiter { key, request, fetch, .. } in covered {
             let Some(user) = self.sessions.get(key).map(|session| session.user) else { continue };
             let head = self.shared_head(key, &fetch).map(|(head, _)| head);
             let fitting = shared.as_ref().filter(|shared| Some(shared.page.head) == head);
-            match fitting.and_then(|shared| part_of(shared, user, &fetch)) {
+            let own = fitting.and_then(|shared| waiter.answer(shared, user, frame_max));
+            is_used |= own.is_some();
+            match own {
                 Some(own) => self.answer_shared(now, waiter, own),
-                None => self.forward(now, key, Purpose::Request(request), fetch.into()),
+                None => self.forward(now, key, Purpose::Request(request), waiter.op()),
             }
         }
-        if let Some(shared) = shared {
+        if id == PageId::Messages(page.channel) && !is_used {
+            // Each reaction moves the head, and would cause another read that only delays its waiters.
+            self.pages.set(now, id, Entry::Unshared(Seq(u64::MAX)));
+        } else if let Some(shared) = shared {
             let size = size_of_page(&shared);
             let fits = self.pages.bytes + size <= SHARED_PAGES_BYTES_MAX;
             self.pages.set(now, id, if fits { Entry::Read(Box::new(shared), size) } else { Entry::Seen });
         }
         // The next read begins at the earliest of these, so it covers all of them.
-        earlier.sort_by_key(|(.., fetch)| fetch.after);
-        for (key, request, fetch) in earlier {
+        earlier.sort_by_key(|waiter| waiter.fetch.after);
+        for waiter @ Waiter { key, request, .. } in earlier {
             if self.sessions.get(key).is_some() {
-                self.submit(now, key, Purpose::Request(request), fetch.into());
+                self.submit(now, key, Purpose::Request(request), waiter.op());
             }
         }
-        waiters.into_iter().for_each(|(key, ..)| self.unpark(now, key));
+        waiters.into_iter().for_each(|waiter| self.unpark(now, waiter.key));
     }
 
-    fn answer_shared(&mut self, now: Instant, (key, request, fetch): Waiter, mut page: Page) {
-        fit_page(self.config.frame_max(), &mut page);
+    fn answer_shared(&mut self, now: Instant, waiter @ Waiter { key, request, .. }: Waiter, answer: Answer) {
         if let Some(session) = self.sessions.get_mut(key) {
-            session.unanswered.release(answer_size(&Op::Fetch(fetch), self.config.frame_max()));
+            session.unanswered.release(answer_size(&waiter.op(), self.config.frame_max()));
         }
         self.counters.pages_shared += 1;
-        let answer = Answer::Page(page);
         self.charge_answer(now, key, &answer);
         self.answer(now, key, &Frame::Answer(request, answer));
     }
@@ -272,6 +333,23 @@ fn part_of(shared: &SharedPage, user: UserId, fetch: &Fetch) -> Option<Page> {
     let last = page.events.last()?.seq;
     page.changes.retain(|change| fetch.after < change.seq && change.seq <= last);
     Some(page)
+}
+
+/// Returns the answer to a present member's HISTORY for the newest messages, if a `current` page has all of it.
+fn messages_of(page: Page, history: &History) -> Option<HistoryPage> {
+    let Page { channel, head, messages, mut events, mut changes } = page;
+    let last = if history.position == Seq(0) { head } else { head.min(Seq(history.position.0 - 1)) };
+    let after = Seq(events.first()?.seq.0 - 1);
+    if !(after..=events.last()?.seq).contains(&last) {
+        return None;
+    }
+    // SPEC W-HIST-2, W-HIST-4
+    events.retain(|event| event.seq <= last && (channel.is_encrypted() || !event.is_omitted_from_history()));
+    changes.retain(|change| events.binary_search_by_key(&change.seq, |event| event.seq).is_ok());
+    let mut page =
+        HistoryPage { channel, more: after > Seq(0), head, after, last, messages, events, changes };
+    page.keep_newest(history.limit.into());
+    (!page.more || page.events.len() == usize::from(history.limit)).then_some(page)
 }
 
 fn size_of_event(event: &Event) -> usize {

@@ -2,7 +2,9 @@
 
 use throng_base::{Instant, Key};
 use throng_wire::code::ClientRule;
-use throng_wire::frame::{Ack, ErrorScope, Page, Published, Registered, Reset, Synced, TypingUpdate};
+use throng_wire::frame::{
+    Ack, ErrorScope, HistoryPage, Page, Published, Registered, Reset, Synced, TypingUpdate,
+};
 use throng_wire::link::{Answer, Op, Refusal, Reply, ToGateway, ToRouter};
 use throng_wire::{Code, Event, EventChange, Frame, NodeId, RequestId, UserSeq};
 
@@ -135,6 +137,9 @@ impl Gateway {
         let mut subscription = None;
         match (&pending.op, &mut answer) {
             (_, Answer::Page(page)) => fit_page(frame_max, page),
+            (Op::History(history), Answer::HistoryPage(page)) => {
+                fit_history(frame_max, page, history.is_forward)
+            }
             (_, Answer::Listed(listed)) => {
                 listed.more |= cut(frame_max, &mut listed.events, &mut listed.changes)
             }
@@ -265,25 +270,44 @@ pub(crate) fn fit_page(frame_max: usize, page: &mut Page) {
     cut(frame_max, &mut page.events, &mut page.changes);
 }
 
+/// Shortens a page of messages to what a frame can hold, at the end that is further from its position (SPEC W-HIST-1).
+pub(crate) fn fit_history(frame_max: usize, page: &mut HistoryPage, is_forward: bool) {
+    if is_forward {
+        page.keep_oldest(fitting(frame_max, page.events.iter(), page.changes.iter()).0);
+    } else {
+        page.keep_newest(fitting(frame_max, page.events.iter().rev(), page.changes.iter().rev()).0);
+    }
+}
+
 /// Drops the events that do not fit into a frame, and their changes. Returns whether there were any.
 fn cut(frame_max: usize, events: &mut Vec<Event>, changes: &mut Vec<EventChange>) -> bool {
+    let (kept, changed) = fitting(frame_max, events.iter(), changes.iter());
+    let all = events.len();
+    events.truncate(kept);
+    changes.truncate(changed);
+    kept < all
+}
+
+/// Returns how many of the first events fit into a frame, and how many changes these have.
+fn fitting<'a>(
+    frame_max: usize,
+    events: impl Iterator<Item = &'a Event>,
+    changes: impl Iterator<Item = &'a EventChange>,
+) -> (usize, usize) {
     /// Largest header of an event in a page: number, kind, sender, timestamp, origin, lengths.
     const EVENT_HEAD_MAX: usize = 8 + 1 + 8 + 8 + 16 + 8 + 4;
     let mut room = frame_max.saturating_sub(64);
+    let mut changes = changes.peekable();
     let mut changed = 0;
-    let fitting = events.iter().take_while(|event| {
-        let change = changes.get(changed).filter(|change| change.seq == event.seq);
+    let fitting = events.take_while(|event| {
+        let change = changes.next_if(|change| change.seq == event.seq);
         let size = EVENT_HEAD_MAX + event.content_len() + change.map_or(0, EventChange::len_max);
         let fits = size <= room;
         room = room.saturating_sub(size);
         changed += usize::from(fits && change.is_some());
         fits
     });
-    let fitting = fitting.count();
-    let all = events.len();
-    events.truncate(fitting);
-    changes.truncate(changed);
-    fitting < all
+    (fitting.count(), changed)
 }
 
 fn internal() -> Refusal {

@@ -7,8 +7,8 @@ use throng_wire::allowance::Limit;
 use throng_wire::attributes::SYSTEM;
 use throng_wire::code::ClientRule;
 use throng_wire::frame::{
-    ChannelClass, Create, ErrorFrame, ErrorScope, Fetch, Frame, Freshness, Inbox, Join, Leave, Moderate,
-    Open, Ping, Pong, Publish, Read, Subscribe, Sync,
+    ChannelClass, Create, ErrorFrame, ErrorScope, Frame, Freshness, Inbox, Join, Leave, Moderate, Open, Ping,
+    Pong, Publish, Read, Subscribe, Sync,
 };
 use throng_wire::limits::ATTRIBUTES_MAX;
 use throng_wire::link::{Op, Refusal, Request, ToRouter};
@@ -184,9 +184,8 @@ impl Gateway {
 
     /// Sends a request to the leader of its shard, or fails it if no leader is reachable.
     pub(crate) fn submit(&mut self, now: Instant, key: Key, purpose: Purpose, op: Op) {
-        match (purpose, &op) {
-            (Purpose::Request(request), &Op::Fetch(fetch)) if self.share_page(now, (key, request, fetch)) => {
-            }
+        match purpose {
+            Purpose::Request(request) if self.share_page(now, key, request, &op) => {}
             _ => self.forward(now, key, purpose, op),
         }
     }
@@ -229,8 +228,7 @@ impl Gateway {
     /// Returns the local node for reads that any replica may answer. If it lacks the requested events, it names the
     /// leader.
     fn any_replica(&self, op: &Op) -> Option<NodeId> {
-        let is_free =
-            matches!(op, Op::Fetch(Fetch { freshness: Freshness::Stale | Freshness::AtLeast(_), .. }));
+        let is_free = op.freshness().is_some_and(|(_, freshness)| freshness != Freshness::Linearizable);
         self.config.home.filter(|home| is_free && self.routes.is_up(*home))
     }
 

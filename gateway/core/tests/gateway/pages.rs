@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use throng_gateway_core::SessionKey;
-use throng_wire::frame::{Fetch, Frame, Freshness, Page, SharedPage};
+use throng_wire::frame::{Fetch, Frame, Freshness, History, HistoryPage, Page, SharedPage};
 use throng_wire::link::{Op, Refusal, ToGateway};
 use throng_wire::{
     Attributes, ClientMsgId, Code, DeviceId, Epoch, Event, EventKind, MemberNo, Origin, RequestId, Seq,
@@ -52,7 +52,11 @@ fn answer(world: &mut World, id: u64, head: u64, excluded: &[&str]) {
 }
 
 fn answer_after(world: &mut World, id: u64, after: u64, head: u64, excluded: &[&str]) {
-    let event = |seq| Event {
+    answer_with(world, id, (after + 1..=head).map(message).collect(), excluded);
+}
+
+fn message(seq: u64) -> Event {
+    Event {
         seq: Seq(seq),
         kind: EventKind::MESSAGE,
         sender: MemberNo(1),
@@ -60,8 +64,13 @@ fn answer_after(world: &mut World, id: u64, after: u64, head: u64, excluded: &[&
         origin: None,
         attributes: Attributes::NONE,
         body: Bytes::new(),
-    };
-    let events = (after + 1..=head).map(event).collect();
+    }
+}
+
+/// Answers with consecutive events that end at the head. All events before them are messages.
+fn answer_with(world: &mut World, id: u64, events: Vec<Event>, excluded: &[&str]) {
+    let after = events[0].seq.0 - 1;
+    let head = after + events.len() as u64;
     let page =
         Box::new(Page { channel: channel(1), head: Seq(head), messages: after, events, changes: Vec::new() });
     let excluded = excluded.iter().map(|name| user(name)).collect();
@@ -275,5 +284,89 @@ fn no_message_extends_a_page_after_an_event_that_may_change_its_content_or_its_r
         world.event(1, "later");
         fetch(&mut world, &keys[1..]);
         assert_eq!(asked(&mut world).0, ["SHARE_PAGE"], "{change:?}");
+    }
+}
+
+fn history(world: &mut World, keys: &[SessionKey], position: u64, is_forward: bool) {
+    let position = Seq(position);
+    let request = History {
+        channel: channel(1),
+        position,
+        epoch: Epoch(1),
+        limit: 3,
+        freshness: Freshness::Stale,
+        is_forward,
+    };
+    keys.iter().for_each(|key| world.send(*key, Frame::Request(RequestId(2), request.into())));
+}
+
+/// Eight sessions ask for the newest 3 messages among 60 events. The events after `last_message` are reactions, except the head.
+fn open_messages(last_message: u64, excluded: &[&str]) -> (World, Vec<SessionKey>) {
+    let (mut world, keys) = crowd(&["alice", "alice", "alice", "alice", "alice", "alice", "alice", "bob"]);
+    (4..=60).for_each(|_| world.event(1, "old"));
+    keys.iter().for_each(|key| drop(world.received(*key)));
+    history(&mut world, &keys, 0, false);
+    let (requests, id) = asked(&mut world);
+    assert_eq!(requests, ["SHARE_PAGE"]);
+    let event = |seq| match seq {
+        _ if seq <= last_message || seq == 60 => message(seq),
+        _ => Event { kind: EventKind::REACTION, ..message(seq) },
+    };
+    answer_with(&mut world, id, (8..=60).map(event).collect(), excluded);
+    (world, keys)
+}
+
+/// SPEC W-HIST-1, W-HIST-2, W-SET-8.
+#[test]
+fn sessions_share_the_newest_page_of_messages() {
+    let (mut world, keys) = open_messages(50, &["bob"]);
+    for key in &keys[..7] {
+        assert_eq!(world.received(*key), ["HISTORY_PAGE [49, 50, 60] after 48 messages in 48..60, more"]);
+    }
+    assert_eq!((world.received(keys[7]), asked(&mut world).0), (vec![], vec!["HISTORY"]));
+
+    world.event(1, "new");
+    world.received(keys[0]);
+    history(&mut world, &keys[..1], 62, false);
+    assert_eq!(world.received(keys[0]), ["HISTORY_PAGE [50, 60, 61] after 49 messages in 49..61, more"]);
+    history(&mut world, &keys[..1], 61, false);
+    history(&mut world, &keys[1..2], 0, true);
+    assert_eq!(asked(&mut world).0, ["HISTORY"; 2]);
+}
+
+#[test]
+fn sessions_ask_for_their_own_messages_if_the_shared_page_has_too_few() {
+    let (mut world, keys) = open_messages(8, &[]);
+    assert_eq!(asked(&mut world).0, ["HISTORY"; 8]);
+    let deletion = world.router.event(1, EventKind::DELETE, Bytes::new(), None);
+    world.router_says(NODE, deletion);
+    history(&mut world, &keys[..1], 0, false);
+    fetch_after(&mut world, keys[1], 11, 50);
+    assert_eq!(asked(&mut world).0, ["HISTORY", "SHARE_PAGE"], "only FETCH tries again at once");
+}
+
+/// SPEC W-HIST-1, W-LIM-2.
+#[test]
+fn a_page_of_messages_that_exceeds_the_frame_limit_keeps_the_events_at_its_position() {
+    for (position, is_forward, wanted) in [
+        (3, false, "HISTORY_PAGE [2] after 1 messages in 1..2, more"),
+        (0, true, "HISTORY_PAGE [1] after 0 messages in 0..1, more"),
+    ] {
+        let (mut world, keys) = crowd(&["alice"]);
+        history(&mut world, &keys, position, is_forward);
+        let id = world.requests()[0].1.id;
+        let events = [1, 2].map(|seq| Event { body: vec![0; 40_000].into(), ..message(seq) }).to_vec();
+        let page = HistoryPage {
+            channel: channel(1),
+            more: false,
+            head: Seq(3),
+            after: Seq(0),
+            last: Seq(2),
+            messages: 0,
+            events,
+            changes: Vec::new(),
+        };
+        world.reply(NODE, id, Ok(page.into()));
+        assert_eq!(world.received(keys[0]), [wanted]);
     }
 }

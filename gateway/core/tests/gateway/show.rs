@@ -77,6 +77,11 @@ pub(crate) fn show(payload: &[u8]) -> String {
 fn show_answer(request: RequestId, answer: &Answer) -> String {
     match answer {
         Answer::Page(f) => format!("PAGE {request} of {} events to {}", f.events.len(), f.head),
+        Answer::HistoryPage(f) => {
+            let events: Vec<_> = f.events.iter().map(|event| event.seq.0).collect();
+            let more = if f.more { ", more" } else { "" };
+            format!("HISTORY_PAGE {events:?} after {} messages in {}..{}{more}", f.messages, f.after, f.last)
+        }
         Answer::Synced(f) => format!("SYNCED {request} to {}", f.cursor),
         Answer::Channel(f) => format!("CHANNEL {request} {:?} member {}", f.class, f.member),
         Answer::MembersPage(f) => format!("MEMBERS_PAGE {request} of {}", f.members.len()),
