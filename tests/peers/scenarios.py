@@ -587,6 +587,19 @@ class Conversation:
         eve = await self.open(Client(self.server, self.first, fresh_user("eve")))
         await self.refused(eve.list(channel, wire.PINNED, before=0), wire.Code.NOT_FOUND)
 
+    async def test_a_page_of_messages_leaves_out_what_it_has_applied(self):
+        """W-HIST-1, W-HIST-2, W-HIST-5."""
+        alice, bob, at_alice, at_bob, channel = await self.pair(self.first, self.second)
+        plan = await at_alice.publish(channel, alice.next_id(), b"lunch?")
+        await at_bob.reply(channel, bob.next_id(), b"yes", thread=plan.seq)
+        edit = await at_alice.change(channel, alice.next_id(), wire.EDIT, plan.seq, b"lunch at one?")
+        asked = {"channel": channel, "epoch": at_bob.welcome.epoch, "limit": 1}
+        for flags, position, more in ((0, 0, wire.MORE), (wire.FORWARD, plan.seq - 1, 0)):
+            page = await at_bob.request("HISTORY", flags | wire.LINEARIZABLE, position=position, **asked)
+            self.assertEqual((page.after, page.last, page.flags), (plan.seq - 1, edit.seq, more))
+            self.assertEqual([(event.seq, event.body) for event in page.events], [(plan.seq, b"lunch at one?")])
+            self.assertEqual([(one.by, one.replies) for one in page.changes], [(edit.seq, 1)])
+
     async def test_a_ping_is_answered_only_if_it_asks(self):
         """W-HB-3."""
         alice = await self.open(Client(self.server, self.first, fresh_user("alice")))

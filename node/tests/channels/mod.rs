@@ -1,6 +1,7 @@
 //! Channels and messages over HTTP, and the end of sessions after a logout, on real nodes.
 
 mod consent;
+pub(crate) mod history;
 mod kinds;
 mod limits;
 mod links;

@@ -8,6 +8,7 @@ use throng_wire::frame::{Answer, Frame, Split, split};
 
 use super::connect;
 use crate::channels::Person;
+use crate::channels::history::busy_chat;
 use crate::rig::{self, Node};
 
 struct Reply {
@@ -186,4 +187,29 @@ fn one_request_loads_events_and_names_and_leaves_out_what_cannot_be_read() {
     for refused in [repeated(&long, 201), repeated(&Value::Null, 1_001)] {
         assert!(refused.head.starts_with("HTTP/1.1 422"), "{}", refused.head);
     }
+}
+
+#[test]
+fn both_forms_for_sdks_have_pages_of_messages_if_asked() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    let [mut alice, mut bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
+    let chat = busy_chat(&mut alice, &mut bob);
+    let summary = |answers: &[(u64, Answer)]| {
+        let [.., (1, Answer::HistoryPage(page)), (1, Answer::MembersPage(members))] = answers else {
+            panic!("{answers:?}")
+        };
+        (
+            Vec::from_iter(page.events.iter().map(|event| event.seq.0)),
+            page.last.0,
+            members.members[0].member.0,
+        )
+    };
+    let screen = get(&node, "/v1/inbox/frames?history=true&unknown=1", &alice.token, "Accept: */*");
+    assert_eq!(summary(&answers(&screen.plain)), (vec![1, 2, 3, 6], 40, 1));
+
+    let body = json!({"rows": [{"channel": chat.rsplit('/').next(), "seq": 30}]}).to_string();
+    let rest = format!("Content-Type: application/json\r\nContent-Length: {}\r\n\r\n{body}", body.len());
+    let rows = send(&node, "POST /v1/inbox/rows?history=true", &alice.token, &rest);
+    assert_eq!(summary(&answers(&rows.plain)), (vec![6], 30, 2));
 }

@@ -2,8 +2,8 @@
 
 use serde_json::json;
 use throng_wire::frame::{
-    Answer, ErrorScope, Lagged, Mark, Ping, Pong, Presence, PresenceStatus, Publish, Read, Sync, Typing,
-    Unsubscribe,
+    Answer, ErrorScope, Freshness, History, Lagged, Mark, Ping, Pong, Presence, PresenceStatus, Publish,
+    Read, Sync, Typing, Unsubscribe,
 };
 use throng_wire::{
     Attempt, AttributesRef, ChannelId, ClientMsgId, Code, Epoch, EventKind, Frame, RequestId, Seq, UserSeq,
@@ -12,6 +12,7 @@ use throng_wire::{
 use super::client::{Adapter, Frames, Pending};
 use super::{id_of, mint, say, start, three_gateways, wait_for_polls};
 use crate::channels::Person;
+use crate::channels::history::busy_chat;
 use crate::rig::wait;
 
 fn publish(channel: ChannelId, id: u64, body: &[u8]) -> Frame<'_> {
@@ -196,4 +197,22 @@ fn a_poll_announces_the_expiry_of_its_token_once_and_a_drain_at_once() {
     wait_for_polls(&node, 1);
     assert_eq!(node.operate(&["drain"]).code, Some(0));
     assert_eq!(close_code(&adapter.take(waiting)), Code::GOING_AWAY);
+}
+
+#[test]
+fn a_call_returns_a_page_of_messages() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = start(dir.path(), "");
+    let [mut alice, mut bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
+    let channel = id_of(&busy_chat(&mut alice, &mut bob));
+    let freshness = Freshness::AtLeast(Seq(40));
+    let history =
+        History { channel, position: Seq(0), epoch: Epoch(1), limit: 1, freshness, is_forward: false };
+    let address = node.websocket();
+    let answer = Adapter::connect(&address, &alice.token)
+        .call(&address, &[Frame::Request(RequestId(2), history.into())]);
+    let [Frame::Answer(RequestId(2), Answer::HistoryPage(page))] = &answer.all()[..] else {
+        panic!("{:?}", answer.all())
+    };
+    assert_eq!((&page.events[0].body[..], page.last), (&b"see you"[..], Seq(40)));
 }

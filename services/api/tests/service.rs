@@ -535,6 +535,7 @@ const ENDPOINTS: &[&str] = &[
     "get /v1/channels/{channel}/events",
     "get /v1/channels/{channel}/hooks",
     "get /v1/channels/{channel}/members",
+    "get /v1/channels/{channel}/messages",
     "get /v1/channels/{channel}/messages/{seq}/files",
     "get /v1/channels/{channel}/messages/{seq}/reactions",
     "get /v1/channels/{channel}/messages/{seq}/thread",

@@ -32,7 +32,7 @@ pub(crate) struct Event {
     /// Number of the member who sent it.
     #[schema(example = 1)]
     pub(super) sender: u32,
-    /// Id of that member. It is missing in the first screen, and may be missing if you are no longer a member.
+    /// Id of that member. It is missing in the first screen except in a `preview`, and may be missing if you are no longer a member.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "00112233445566778899aabbccddeeff")]
     pub(super) sender_id: Option<String>,

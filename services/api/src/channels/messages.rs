@@ -86,13 +86,7 @@ pub(crate) async fn read_events(
     let channel = id(&channel)?;
     let limit = limit(range.limit, 50, PAGE_EVENTS_MAX)?;
     let wait = crate::polls::wait(range.wait)?;
-    let epoch = caller.app.host.epoch().0;
-    if range.epoch.is_some_and(|known| known != epoch) {
-        return Err(Problem::new(
-            Code::STALE_EPOCH,
-            "The server was restored from a backup. Read the channel again.",
-        ));
-    }
+    let epoch = current_epoch(&caller, range.epoch)?;
     let mut events = match (range.after, range.before, range.around, range.since) {
         (Some(after), None, None, None) if !wait.is_zero() => {
             wait_on(&caller, visitor, channel, (after.min(varint::MAX), limit), wait).await
@@ -112,6 +106,18 @@ pub(crate) async fn read_events(
     events.epoch = range.after.map(|_| epoch);
     senders::name(&caller, channel, &mut events.events).await?;
     Ok(Json(events))
+}
+
+/// Returns the epoch, unless the caller has a position from another one.
+pub(super) fn current_epoch(caller: &Caller, known: Option<u64>) -> Result<u64, Problem> {
+    let epoch = caller.app.host.epoch().0;
+    if known.is_some_and(|known| known != epoch) {
+        return Err(Problem::new(
+            Code::STALE_EPOCH,
+            "The server was restored from a backup. Read the channel again.",
+        ));
+    }
+    Ok(epoch)
 }
 
 /// Reads the events after `after`, and waits until at least one exists.

@@ -3,6 +3,7 @@
 pub(crate) mod directory;
 pub(crate) mod events;
 pub(crate) mod flags;
+pub(crate) mod history;
 pub(crate) mod inbox;
 pub(crate) mod invitations;
 pub(crate) mod list;

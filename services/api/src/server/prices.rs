@@ -73,6 +73,7 @@ const PRICES: &[(&str, &str, Price)] = &[
     ("DELETE", "/v1/channels/{channel}/members/{user}", writes(1)),
     ("PATCH", "/v1/channels/{channel}/members/{user}", writes(1)),
     ("PUT", "/v1/channels/{channel}/members/{user}", writes(1)),
+    ("GET", "/v1/channels/{channel}/messages", reads(2)),
     ("POST", "/v1/channels/{channel}/messages", writes(1)),
     ("DELETE", "/v1/channels/{channel}/messages/{seq}", writes(1)),
     ("PATCH", "/v1/channels/{channel}/messages/{seq}", writes(1)),

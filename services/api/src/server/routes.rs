@@ -30,8 +30,8 @@ use crate::app::extract::{Client, Peer, Verified, read_body};
 use crate::app::options::StaticFiles;
 use crate::app::{App, discovery};
 use crate::channels::{
-    directory, flags, inbox, invitations, list, lists, members, mentions, messages, moderation, photo,
-    reactors, readers, sends, settings, threads,
+    directory, flags, history, inbox, invitations, list, lists, members, mentions, messages, moderation,
+    photo, reactors, readers, sends, settings, threads,
 };
 use crate::integrations::webhooks::{incoming, outgoing};
 use crate::integrations::{self, backend, bots, channel_data};
@@ -121,6 +121,7 @@ pub(super) fn documented() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(lists::read_thread))
         .routes(routes!(lists::show_event))
         .routes(routes!(messages::read_events))
+        .routes(routes!(history::read_messages))
         .routes(routes!(channels::updates::read_updates))
         .routes(routes!(messages::mark_read))
         .routes(routes!(ice::show_ice_servers))

@@ -7,10 +7,10 @@ use futures_util::future::join_all;
 use throng_wire::frame::{self, SyncEntry};
 use throng_wire::{UserSeq, varint};
 
-use super::{encode, newest, recent};
+use super::{View, encode, newest, recent, sender_of};
 use crate::app::caller::{Caller, Unchecked};
 use crate::app::compression::{Packer, respond};
-use crate::app::extract::Binary;
+use crate::app::extract::{Binary, Query};
 use crate::limits::{
     INBOX_CHANNELS_MAX, INBOX_FRAME_EVENTS, INBOX_PACKED_MAX, INBOX_PAGE_BYTES_MAX, INBOX_RECENT,
     INBOX_SENDERS_AROUND,
@@ -27,13 +27,18 @@ use crate::problem::Problem;
     (status = 200, description = "The frames, compressed with gzip if you accept that.",
      content((Binary = "application/octet-stream"))),
     (status = 304, description = "They are the same as those with the `ETag` in `If-None-Match`."),
-))]
-pub(crate) async fn read_inbox_frames(caller: Unchecked, request: HeaderMap) -> Result<Response, Problem> {
+), params(View))]
+pub(crate) async fn read_inbox_frames(
+    caller: Unchecked,
+    Query(view): Query<View>,
+    request: HeaderMap,
+) -> Result<Response, Problem> {
     let list = frame::Inbox { before: UserSeq(varint::MAX), limit: INBOX_CHANNELS_MAX as u16 };
     let (caller, [list]) = caller.check_and_read([list]).await?;
     let list = frame::Synced { cursor: UserSeq(0), ..list.await? }; // SPEC W-SYNC-4
     let chats =
-        join_all(list.entries.iter().enumerate().map(|(place, entry)| load(&caller, place, entry))).await;
+        join_all(list.entries.iter().enumerate().map(|(place, entry)| load(&caller, view, place, entry)))
+            .await;
 
     let mut start = BytesMut::new();
     varint::encode(caller.app.host.epoch().0, &mut start);
@@ -56,20 +61,24 @@ pub(crate) async fn read_inbox_frames(caller: Unchecked, request: HeaderMap) -> 
 
 /// The frames about one chat.
 struct Chat {
-    /// PAGE with the newest event.
+    /// The page with the newest event.
     page: Vec<u8>,
-    /// PAGE with more events, which takes its place if there is room.
+    /// A page with more events, which takes its place if there is room.
     recent: Option<Vec<u8>>,
     /// MEMBERS_PAGE, or nothing.
     members: Vec<u8>,
 }
 
-async fn load(caller: &Caller, place: usize, entry: &SyncEntry) -> Option<Chat> {
+async fn load(caller: &Caller, view: View, place: usize, entry: &SyncEntry) -> Option<Chat> {
     let is_top = place < INBOX_RECENT;
-    let history = async { if is_top { recent(caller, entry, INBOX_FRAME_EVENTS).await } else { None } };
+    let history = async { if is_top { recent(caller, entry, view, INBOX_FRAME_EVENTS).await } else { None } };
     let around = if is_top { INBOX_SENDERS_AROUND } else { 0 };
-    let (last, history) = tokio::join!(newest(caller, entry, around), history);
-    let (page, members) = last?;
+    let last = async {
+        let page = newest(caller, entry, view).await?;
+        Some((sender_of(caller, &page, around).await, page))
+    };
+    let (last, history) = tokio::join!(last, history);
+    let (members, page) = last?;
     Some(Chat {
         page: Some(encode(place, page)).filter(|page| page.len() <= INBOX_PAGE_BYTES_MAX)?,
         recent: history.map(|page| encode(place, page)),

@@ -8,18 +8,18 @@ use axum::http::HeaderMap;
 use axum::response::Response;
 use futures_util::future::join_all;
 use serde::{Deserialize, Serialize};
-use throng_wire::frame::{self, ChannelClass, Page, SyncEntry, Synced};
+use throng_wire::frame::{self, ChannelClass, SyncEntry, Synced};
 use throng_wire::{ChannelSettings, Code, UserId, UserSeq, varint};
 use utoipa::ToSchema;
 
-use super::{newest, recent};
+use super::{Tail, View, newest, recent, sender_of};
 use crate::app::App;
 use crate::app::caller::{Caller, Unchecked};
 use crate::app::compression::{GZIP_BYTES, Packer, Part, respond};
 use crate::app::extract::Query;
 use crate::channels::events::Event;
 use crate::channels::list::{self, Row};
-use crate::channels::{limit, named_limit};
+use crate::channels::{limit, messages, named_limit, senders};
 use crate::limits::{
     INBOX_BYTES_MAX, INBOX_CHANNELS_FIT, INBOX_CHANNELS_MAX, INBOX_EVENTS, INBOX_EVENTS_MAX,
     INBOX_PACKED_MAX, INBOX_RECENT, INBOX_RECENT_MAX,
@@ -47,6 +47,10 @@ pub(crate) struct Item {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "00112233445566778899aabbccddeeff")]
     sender: Option<String>,
+    /// If the newest event is an edit, a reaction or a reply in a thread: the newest one that the chat shows, with its
+    /// `sender_id`. Its text may be cut. It is missing if there is no room, or if it takes more than one page to find it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    preview: Option<Event>,
     /// The last events, oldest first and complete. Only the channels at the top have them, if there is room.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     events: Vec<Event>,
@@ -82,13 +86,17 @@ pub(crate) struct Range {
     /// Number of these events for each. 20 by default.
     #[param(minimum = 1, maximum = 50)]
     events: Option<u16>,
+    /// Whether `newest` and `events` leave out edits, reactions and replies in threads, as pages of messages do.
+    #[serde(default)]
+    history: bool,
 }
 
-/// How many channels at the top get their last events, and how many each.
+/// How many channels at the top get their last events, how many each, and which ones.
 #[derive(Clone, Copy)]
 struct Depth {
     channels: usize,
     events: u16,
+    view: View,
 }
 
 /// Get the first screen
@@ -114,13 +122,14 @@ pub(crate) async fn read_inbox(
     let depth = Depth {
         channels: named_limit("recent", range.recent, INBOX_RECENT as u16, INBOX_RECENT_MAX)?.into(),
         events: named_limit("events", range.events, INBOX_EVENTS, INBOX_EVENTS_MAX)?,
+        view: View { history: range.history },
     };
     let limit = limit(range.limit, INBOX_CHANNELS_MAX as u16, INBOX_CHANNELS_MAX)?;
     // Only the shard knows the cursor of a shorter page, and asking for it later would take another round trip.
     let lists = [limit, limit.min(INBOX_CHANNELS_FIT)].map(|limit| frame::Inbox { before, limit });
     let (caller, [list, short]) = caller.check_and_read(lists).await?;
     caller.charge(depth.channels.saturating_sub(INBOX_RECENT));
-    let list = list.await?;
+    let mut list = list.await?;
     let (mut screen, mut chats) = Screen::new(&caller, &list, load_all(&caller, &list, depth).await).await?;
     if !screen.fits() {
         let short = short.await?;
@@ -128,7 +137,13 @@ pub(crate) async fn read_inbox(
             chats = load_all(&caller, &short, depth).await; // a message has arrived between the two reads
         }
         chats.truncate(short.entries.len());
-        (screen, chats) = Screen::new(&caller, &short, chats).await?;
+        list = short;
+        (screen, chats) = Screen::new(&caller, &list, chats).await?;
+    }
+    // The size of the short page has no room for previews.
+    if !screen.fits() && chats.iter().any(|chat| chat.item.preview.is_some()) {
+        chats.iter_mut().for_each(Chat::drop_preview);
+        (screen, chats) = Screen::new(&caller, &list, chats).await?;
     }
     // Finding out how many long messages fit takes up to 0.2 s of compressing.
     let finish = move || {
@@ -143,41 +158,72 @@ struct Chat {
     /// Without its last events.
     item: Item,
     /// The newest event, as the shard has sent it.
-    last: Option<Page>,
+    last: Option<Tail>,
     /// The last events.
-    recent: Option<Page>,
-    /// The users whom the item names.
-    users: [Option<UserId>; 2],
+    recent: Option<Tail>,
+    /// The users whom the item names: the sender, the peer, and the sender of the preview.
+    users: [Option<UserId>; 3],
+}
+
+impl Chat {
+    fn drop_preview(&mut self) {
+        self.item.preview = None;
+        self.users[2] = None;
+    }
 }
 
 async fn load_all(caller: &Caller, list: &Synced, depth: Depth) -> Vec<Chat> {
     let events = |place| (place < depth.channels).then_some(depth.events);
-    let chats = list.entries.iter().enumerate().map(|(place, entry)| load(caller, entry, events(place)));
+    let chats =
+        list.entries.iter().enumerate().map(|(place, entry)| load(caller, entry, depth.view, events(place)));
     join_all(chats).await
 }
 
-async fn load(caller: &Caller, entry: &SyncEntry, events: Option<u16>) -> Chat {
-    let history = async { recent(caller, entry, events?).await };
-    let (last, (name, avatar), history) =
-        tokio::join!(newest(caller, entry, 0), settings_of(caller, entry), history);
-    let sender = last.as_ref().and_then(|(page, members)| {
-        let event = page.events.first()?;
-        let member = members.as_ref()?.members.first()?;
-        (member.member == event.sender).then_some(member.user)
-    });
-    let row = Row::from(entry);
-    let events = Vec::new();
-    Chat {
-        item: Item { row, name, avatar, newest: None, sender: sender.map(|user| user.to_string()), events },
-        last: last.map(|(page, _)| page),
-        recent: history,
-        users: [sender, Some(entry.peer).filter(|peer| *peer != UserId::NIL)],
-    }
+async fn load(caller: &Caller, entry: &SyncEntry, view: View, events: Option<u16>) -> Chat {
+    let history = async { recent(caller, entry, view, events?).await };
+    let last = async {
+        let Some(last) = newest(caller, entry, view).await else { return (None, None, None) };
+        let (sender, preview) = tokio::join!(sender_id(caller, &last), preview(caller, &last));
+        (Some(last), sender, preview)
+    };
+    let ((last, sender, preview), (name, avatar), history) =
+        tokio::join!(last, settings_of(caller, entry), history);
+    let (preview, author) = preview.unzip();
+    let item = Item {
+        row: Row::from(entry),
+        name,
+        avatar,
+        newest: None,
+        sender: sender.map(|user| user.to_string()),
+        preview,
+        events: Vec::new(),
+    };
+    let peer = Some(entry.peer).filter(|peer| *peer != UserId::NIL);
+    Chat { item, last, recent: history, users: [sender, peer, author.flatten()] }
 }
 
-fn events_of(page: &Page) -> Vec<Event> {
-    let change = |event: &throng_wire::Event| page.changes.iter().find(|change| change.seq == event.seq);
-    page.events.iter().map(|event| Event::new(page.channel, event, change(event))).collect()
+async fn sender_id(caller: &Caller, last: &Tail) -> Option<UserId> {
+    let sender = last.parts().1.first()?.sender;
+    let member = *sender_of(caller, last, 0).await?.members.first()?;
+    (member.member == sender).then_some(member.user)
+}
+
+/// Reads the newest event that a chat shows and its sender, unless that is the `last` one.
+async fn preview(caller: &Caller, last: &Tail) -> Option<(Event, Option<UserId>)> {
+    let (channel, events, _) = last.parts();
+    let omitted =
+        events.first().filter(|event| event.is_omitted_from_history() && !channel.is_encrypted())?;
+    let page = Tail::of_messages(caller, channel, omitted.seq.0, 1).await?;
+    let sender = page.parts().1.first()?.sender;
+    let user = senders::users_of(caller, channel, [sender].into()).await.ok()?.remove(&sender);
+    let mut event = events_of(&page).pop()?.shortened();
+    event.sender_id = user.map(|user| user.to_string());
+    Some((event, user))
+}
+
+fn events_of(tail: &Tail) -> Vec<Event> {
+    let (channel, events, changes) = tail.parts();
+    messages::all(channel, events, changes)
 }
 
 /// Asks for the name and the picture of a channel. Direct channels have those of the other user.

@@ -9,9 +9,9 @@ use throng_wire::{ChannelId, Code, MemberNo, Seq, varint};
 use tokio::time::{Instant, timeout_at};
 use utoipa::ToSchema;
 
-use super::{encode, with_sender};
+use super::{Tail, View, encode, sender_of};
 use crate::app::caller::Caller;
-use crate::app::extract::{Binary, Json, id};
+use crate::app::extract::{Binary, Json, Query, id};
 use crate::limits::{
     ROW_EVENTS_MAX, ROW_GROUPS_MAX, ROW_MEMBERS, ROWS_BYTES_MAX, ROWS_IN_FLIGHT, ROWS_TIME_MAX,
 };
@@ -42,12 +42,15 @@ pub(crate) struct WantedRow {
 /// of their row, from 1. An event is a PAGE, and a MEMBERS_PAGE with its sender. Settings are SETTINGS, and for a channel
 /// without a name a MEMBERS_PAGE with its first six members. A row is missing if you cannot read it, if it does not fit into
 /// 512 KiB, or if its shard takes more than two seconds. Ask for it on its own to learn why.
+///
+/// With `history`, a row has the newest event that its chat shows through `seq`.
 #[utoipa::path(post, path = "/v1/inbox/rows", tag = "channels", responses(
     (status = 200, description = "The frames.", content((Binary = "application/octet-stream"))),
     (status = 422, description = "There are too many rows.", body = Problem),
-), request_body = WantedRows)]
+), params(View), request_body = WantedRows)]
 pub(crate) async fn read_inbox_rows(
     caller: Caller,
+    Query(view): Query<View>,
     Json(WantedRows { rows }): Json<WantedRows>,
 ) -> Result<Response, Problem> {
     let events = rows.iter().filter(|row| row.seq.is_some()).count();
@@ -62,7 +65,7 @@ pub(crate) async fn read_inbox_rows(
     let caller = &caller;
     let load = |(place, (channel, seq))| async move {
         match seq {
-            Some(seq) => event(caller, place, channel, seq).await,
+            Some(seq) => event(caller, view, place, channel, seq).await,
             None => settings(caller, place, channel).await,
         }
     };
@@ -78,9 +81,14 @@ pub(crate) async fn read_inbox_rows(
     Ok((fields, body).into_response())
 }
 
-async fn event(caller: &Caller, place: usize, channel: ChannelId, seq: u64) -> Option<Vec<u8>> {
-    let page = caller.fetch(channel, Seq(seq.checked_sub(1)?.min(varint::MAX)), 1).await.ok()?.ok()?;
-    let (page, members) = with_sender(caller, page, 0).await?;
+async fn event(caller: &Caller, view: View, place: usize, channel: ChannelId, seq: u64) -> Option<Vec<u8>> {
+    let page = if view.history {
+        Tail::of_messages(caller, channel, seq, 1).await?
+    } else {
+        let page = caller.fetch(channel, Seq(seq.checked_sub(1)?.min(varint::MAX)), 1).await.ok()?.ok();
+        Tail::Events(page.filter(|page| !page.events.is_empty())?)
+    };
+    let members = sender_of(caller, &page, 0).await;
     Some([encode(place, page), members.map(|members| encode(place, members)).unwrap_or_default()].concat())
 }
 
