@@ -43,11 +43,15 @@ interface Person {
 export function People({ isBrief, isAdmin }: { isBrief: boolean; isAdmin: boolean }) {
   const [[cursor, turn], [typed, type], [query, setQuery]] = [useState(""), useState(""), useState("")];
   useEffect(() => {
-    const timer = setTimeout(setQuery, TYPING_MS, typed.trim());
+    const search = () => {
+      setQuery(typed.trim());
+      turn("");
+    };
+    const timer = setTimeout(search, TYPING_MS);
     return () => clearTimeout(timer);
   }, [typed]);
   const [page, problem] = useList<{ people: Person[]; next?: string }>(
-    query ? `people?q=${encodeURIComponent(query)}` : `people?cursor=${cursor}`,
+    `people?${new URLSearchParams({ ...(query && { q: query }), cursor })}`,
   );
   const [chosen, choose] = useState<Person>();
   const [dialog, ask] = useQuestion();
