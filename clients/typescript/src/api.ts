@@ -51,12 +51,13 @@ export interface ConnectOptions {
   invisible?: boolean;
   /**
    * For apps that show large channels. There, one event of the kind `change` takes the place of many reactions, so
-   * `seq` skips numbers. Above 100 members, timelines have an `audience`. Leave it out if you need each reaction.
+   * `seq` skips numbers. Above 100 members, timelines have an `audience`. In all channels, history is loaded without
+   * edits, reactions and replies in threads. Leave it out if you need each reaction as it arrives.
    */
   summaries?: boolean;
   /**
-   * For apps that show lists. Groups in `channels` get their `name` and `avatar`, and calls of `eventAt` and `messageAt`
-   * at the same time share one request.
+   * For apps that show lists. Groups in `channels` get their `name` and `avatar`, and calls of `eventAt`,
+   * `messageAt` and `previewAt` at the same time share one request.
    */
   lists?: boolean;
   /**
@@ -209,7 +210,7 @@ export interface Channel {
   /** The channel's row of the channel list. */
   readonly info: View<ChannelInfo>;
   /**
-   * The events that are loaded, without gaps, and this device's unsent messages. While someone subscribes, new events
+   * The events that are loaded, and this device's unsent messages. While someone subscribes, new events
    * arrive live, and the first subscription loads the newest page.
    */
   readonly events: View<Timeline>;
@@ -345,7 +346,10 @@ export interface Audience {
 }
 
 export interface Timeline {
-  /** In rising `seq`, without gaps unless the client has `summaries`. */
+  /**
+   * In rising `seq`. With `summaries`, and where most events are edits, reactions or replies in threads, history is
+   * loaded without those, and its messages include their effect. `follow` and `history` have every event.
+   */
   readonly events: readonly ChannelEvent[];
   /** Messages of this device that are not among `events`, in the order of sending. Show them at the end. */
   readonly pending: readonly PendingMessage[];

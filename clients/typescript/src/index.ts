@@ -13,7 +13,16 @@ export { type Attachment, filesOf } from "./client/attachments.js";
 export { type CallRecord, callOf } from "./client/call-records.js";
 export { type FollowOptions, follow } from "./client/follow.js";
 export { groupPhoto, isDeletion, wasDeleted } from "./client/groups.js";
-export { copyFiles, eventAt, isSilent, mentioning, messageAt, type Reactor, reactors } from "./client/messages.js";
+export {
+  copyFiles,
+  eventAt,
+  isSilent,
+  mentioning,
+  messageAt,
+  previewAt,
+  type Reactor,
+  reactors,
+} from "./client/messages.js";
 export { type TimelineWindow, timelineWindow, type WindowSnapshot, withChanges } from "./client/window.js";
 
 // The types are repeated here, so that the published declarations do not refer to internal modules.

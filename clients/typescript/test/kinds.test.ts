@@ -148,7 +148,7 @@ test("an event that cannot be read has the kind other, even if a server has stor
   server.say(direct, "bob", "the end");
   for (const channel of [live, openFake(server, "alice:2", direct.id)]) {
     await readAll(channel, "the end");
-    assert.equal(channel.events.snapshot.events[seq - 1]!.kind, "other");
+    assert.equal(channel.events.snapshot.events.find((event) => event.seq === seq)?.kind, "other");
     assert.equal(channel.info.snapshot.messages, messages + 2);
   }
 });

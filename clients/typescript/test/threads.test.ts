@@ -68,13 +68,13 @@ async function stage(...runs: number[]) {
   const alice = start(server, "alice");
   const channel = alice.channel(direct.id);
   channel.events.subscribe(() => {});
-  await until(() => channel.events.snapshot.events.length >= 25 && channel.info.snapshot.last?.sender);
+  await until(() => !channel.events.snapshot.loading && channel.info.snapshot.last?.sender);
   /** The number of pages that a task asks for. */
   const cost = async (task: () => Promise<unknown>) => {
     const { frames } = server.sessions[0]!;
     const before = frames.length;
     await task();
-    return frames.slice(before).filter(({ name }) => name === "FETCH" || name === "LIST").length;
+    return frames.slice(before).filter(({ name }) => ["FETCH", "HISTORY", "LIST"].includes(name)).length;
   };
   return { server, direct, alice, channel, cost };
 }
@@ -92,27 +92,23 @@ test("the followed threads show why they cannot be loaded, until they can", asyn
   end();
 });
 
-test("a window crosses 20,000 replies in a few requests, in both directions", async () => {
-  const { direct, alice, channel, cost } = await stage(2, 20_000, 1, 20_000);
+test("a window crosses 20,000 replies with one request, in both directions", async () => {
+  const { direct, alice, channel, cost } = await stage(2, 20_000, 1, 20_000, 60);
   const messages = ({ snapshot }: ReturnType<typeof timelineWindow>) =>
-    snapshot.events.flatMap(({ kind, seq }) => (kind === "message" ? seq : []));
+    snapshot.events.flatMap(({ kind, seq }) => (kind === "message" ? seq : [])).slice(0, 4);
   const part = timelineWindow(alice, direct.id);
   part.subscribe(() => {});
   await part.moveTo();
-  for (const expected of [[20_005], [3, 4, 20_005]]) {
-    assert.ok((await cost(() => part.older())) <= 12);
-    assert.deepEqual(messages(part), expected);
-  }
+  assert.equal(await cost(() => part.older()), 1);
+  assert.deepEqual(messages(part), [3, 4, 20_005, 40_006]);
   assert.deepEqual([part.snapshot.hasOlder, part.snapshot.hasNewer], [false, false]);
 
   const other = timelineWindow(alice, direct.id);
   other.subscribe(() => {});
-  assert.ok((await cost(() => other.moveTo(5))) <= 12);
-  assert.deepEqual(messages(other), [3, 4, 20_005]);
-  assert.ok((await cost(() => other.newer())) <= 12);
-  assert.equal(other.snapshot.hasNewer, false);
+  assert.equal(await cost(() => other.moveTo(5)), 1);
+  assert.deepEqual([messages(other), other.snapshot.hasNewer], [[3, 4, 20_005, 40_006], false]);
   other.markRead(4);
-  await until(() => channel.info.snapshot.read === 4 && channel.info.snapshot.unread === 1);
+  await until(() => channel.info.snapshot.read === 4 && channel.info.snapshot.unread === 61);
 });
 
 test("a thread opens at any reply, and pages to both ends without gaps, however its replies are spread", async () => {

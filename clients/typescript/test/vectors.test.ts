@@ -116,7 +116,7 @@ test("valid.json: the bytes mean these fields, and the fields make these bytes",
     const isKept = !row.name.startsWith("later-") || row.name === "later-entry-state";
     assert.equal(again === toHex(bytes), isKept, row.name);
   }
-  assert.equal(names.size, 68, "every type has a vector");
+  assert.equal(names.size, 70, "every type has a vector");
 });
 
 /** The client checks no values in frames that it writes but never reads, and skips changes of events outside a page. */

@@ -37,7 +37,7 @@ const at = (part: TimelineWindow, seq: number) => part.snapshot.events.find((eve
 
 test("a window moves with one request at any distance, and grows to both ends without gaps", async () => {
   const { server, part } = await stage(3000);
-  const fetches = () => server.session.frames.filter(({ name }) => name === "FETCH").length;
+  const fetches = () => server.session.frames.filter(({ name }) => name === "FETCH" || name === "HISTORY").length;
   for (const seq of [3, 2800, 1500]) {
     const before = fetches();
     await part.moveTo(seq);

@@ -1,6 +1,6 @@
 /** A row of the list of chats: its name, the last line, and what is unread. */
 
-import { type ChannelEvent, type ChannelInfo, eventAt, isDeletion } from "@throng/client";
+import { type ChannelEvent, type ChannelInfo, isDeletion, previewAt } from "@throng/client";
 import { isEncrypted } from "@throng/client/encryption";
 import { useEffect, useState } from "preact/hooks";
 import { gist } from "../base/gist.ts";
@@ -90,15 +90,20 @@ export function ChatRow({ info: listed, isCurrent, isEntry }: ChatRowProps) {
 /** The SDK loads the last events only of the newest chats. */
 function useLastEvent(info: ChannelInfo): ChannelInfo {
   const { client } = useSession();
-  const [last, setLast] = useState<ChannelEvent>();
+  const [last, setLast] = useState<{ head: number; event: ChannelEvent | undefined }>();
   const isMissing = !info.last;
   useEffect(() => {
     if (!isMissing) return undefined;
-    const load = () => eventAt(client, info.id, info.head).then(setLast, () => {});
+    const { id, head } = info;
+    const load = () =>
+      previewAt(client, id, head).then(
+        (event) => setLast({ head, event }),
+        () => {},
+      );
     const timer = setTimeout(load, PASSING_MS);
     return () => clearTimeout(timer);
   }, [isMissing, info.head]);
-  return !info.last && last?.seq === info.head && last.kind !== "change" ? { ...info, last } : info;
+  return !info.last && last?.head === info.head ? { ...info, last: last.event } : info;
 }
 
 /** The last line of a chat: a draft, the newest message, or what happened. */

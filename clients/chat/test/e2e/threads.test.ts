@@ -178,7 +178,7 @@ scenario("a chat that ends with thousands of replies opens at its messages in a 
   const page = await openWindow(browser, await standIn.listen());
   await click(page, "Log in");
   await logIn(page, "alice");
-  await row(page, "In a thread: answer 5000.").waitFor();
+  await row(page, "message 200.").waitFor();
   const sent = standIn.session.frames.length;
   await row(page, "bob").click();
   await click(page, "5,000 replies");

@@ -100,6 +100,8 @@ export const QUOTE_MAX = 100;
 export const PREVIEWS_MAX = 100;
 /** Pause between two requests for the inbox. */
 export const SYNC_MS = 1000;
+/** Requests for an inbox that lacks events which a timeline has skipped. Some events never move it (W-SYNC-2). */
+export const RECOUNTS_MAX = 30;
 /** Number of slots that requests leave free for sends (W-LIM-3). */
 export const SLOTS_FOR_SENDS = 16;
 /** Requests that may go at once after the background has used all that it can. */

@@ -2,6 +2,7 @@
 
 import type { Channel, ChannelEvent, ChannelId, Client, ThrongError } from "../api.js";
 import { checkNumber, checkType } from "../base/arguments.js";
+import { completeAfter, type Event } from "../engine/timeline.js";
 
 export interface FollowOptions {
   /** The last event that the caller has: 0 for the whole history, or the channel's `head` for new events only. */
@@ -60,8 +61,10 @@ export async function* follow(
   }
 }
 
-/** Returns the next events from the snapshot, or from the server if the snapshot begins later. */
+/** Returns the next events from the snapshot, or from the server if the snapshot lacks some of them. */
 async function eventsAfter(channel: Channel, after: number): Promise<readonly ChannelEvent[]> {
   const { events } = channel.events.snapshot;
-  return after + 1 < (events[0]?.seq ?? 0) ? channel.history({ after }) : events.filter(({ seq }) => seq > after);
+  return after < completeAfter(events as readonly Event[])
+    ? channel.history({ after })
+    : events.filter(({ seq }) => seq > after);
 }

@@ -2,6 +2,7 @@
 
 import type { AccountsApi, ChannelEvent, ChannelId, Client, UserId } from "../api.js";
 import { checkId, checkNumber } from "../base/arguments.js";
+import { PAGE } from "../base/limits.js";
 import { numberIn, numbersIn } from "../engine/changes.js";
 import type { Answer } from "../wire/frames.js";
 import { Attribute, EVERYONE, SILENT_ATTRIBUTE } from "../wire/values.js";
@@ -31,6 +32,19 @@ export async function messageAt(client: Client, id: ChannelId, seq: number): Pro
   const event = await eventAt(client, id, seq);
   const target = event?.kind === "change" && numberIn(event.attributes, Attribute.Target);
   return target ? eventAt(client, id, target) : event;
+}
+
+/** The newest event through `seq` that is neither a `change` nor only in a thread, for a row of a list. */
+export async function previewAt(client: Client, id: ChannelId, seq: number): Promise<ChannelEvent | undefined> {
+  checkId(id, "channel");
+  for (let end = checkNumber(seq, "seq"), most = 1; end; most = PAGE) {
+    const limit = Math.min(most, end);
+    const page = await (client as ClientView).call("history", id, end - limit, limit, "backward");
+    const event = page.findLast((one) => one.seq <= end && one.kind !== "change" && !one.threadOnly);
+    if (event) return event.sender === client.user ? { ...event, own: true } : event;
+    end = page[0] && !page[0].isOldest ? Math.min(page[0].seq, end) - 1 : 0;
+  }
+  return undefined;
 }
 
 /** Whether the sender of a message has asked that it notify no one. */

@@ -6,16 +6,14 @@
  *
  * The window takes live changes from `channel.events`, and its events too where both meet.
  *
- * It leaves out changes and the replies of threads. After two pages with nothing else, it finds the next message by
- * bisection, since each page has the number of messages before it. It then misses notices, such as `joined`, in
- * between.
+ * It leaves out changes and the replies of threads, and so do the pages that it asks for.
  */
 
 import type { Channel, ChannelEvent, ChannelId, Client, Timeline as Newest, View } from "../api.js";
 import { checkNumber } from "../base/arguments.js";
 import { BEFORE_ANCHOR, HISTORY_PAGE, WINDOW_EVENTS } from "../base/limits.js";
-import { withTallies } from "../engine/tallies.js";
-import { type Event, messagesIn, Timeline } from "../engine/timeline.js";
+import type { Direction } from "../engine/loader.js";
+import { completeAfter, type Event, messagesIn, withLater } from "../engine/timeline.js";
 import type { ClientView } from "./client.js";
 
 export interface WindowSnapshot {
@@ -53,18 +51,15 @@ export const timelineWindow = (client: Client, id: ChannelId): TimelineWindow =>
 
 /** Events that `history` or `thread` has returned, with the later changes that are among the newest events. */
 export function withChanges(events: readonly ChannelEvent[], newest: Pick<Newest, "events">): readonly ChannelEvent[] {
-  const line = new Timeline();
-  line.events = events as readonly Event[];
-  for (const event of newest.events as readonly Event[]) {
-    line.events = withTallies(line.events, event);
-    line.affect(event);
-  }
-  return line.events;
+  return withLater(events as readonly Event[], newest.events as readonly Event[]);
 }
 
 const isListed = ({ kind, threadOnly, readerChanges }: ChannelEvent): boolean =>
   (kind !== "change" && !threadOnly) || !!readerChanges;
 const endOf = (events: readonly Event[]): number => events.at(-1)?.seq ?? 0;
+/** The listed events, and the two that tell the range. */
+const thinned = (page: readonly Event[]): readonly Event[] =>
+  page.filter((event, at) => isListed(event) || !at || at === page.length - 1);
 
 class Part implements TimelineWindow {
   snapshot: WindowSnapshot = { events: [], first: 1, last: 0, hasOlder: false, hasNewer: false, anchor: undefined };
@@ -110,11 +105,12 @@ class Part implements TimelineWindow {
     const move = ++this.#moves;
     let page: readonly Event[] = [];
     const isInside = seq >= this.#first && seq <= this.#last;
-    if (!isInside && seq !== Infinity && !this.#newest.some((event) => event.seq === seq)) {
+    const isNewest = seq >= (this.#newest[0]?.seq ?? Infinity) && seq <= endOf(this.#newest);
+    if (!isInside && !isNewest && seq !== Infinity) {
       page = await this.#fetch(Math.max(seq - BEFORE_ANCHOR - 1, 0));
       // Long messages end a page early (W-FETCH-1).
       if (page.length && endOf(page) < Math.min(seq, page[0]!.asOf)) page = await this.#fetch(seq - 1);
-      if (!page.some((event) => event.seq >= seq && isListed(event))) page = [...page, ...(await this.#ahead(page))];
+      page = await this.#untilListed(page, seq);
       if (move !== this.#moves) return;
     }
     this.#running.clear();
@@ -129,7 +125,10 @@ class Part implements TimelineWindow {
       const first = this.#first;
       if (!this.snapshot.hasOlder) return;
       let page = await this.#before(first);
-      if (!page.some(isListed)) page = [...(await this.#behind(page)), ...page];
+      for (let part = page; part.length && !part.some(isListed) && part[0]!.seq > this.#floor && isWanted(); ) {
+        part = await this.#before(part[0]!.seq);
+        page = thinned([...part, ...page]);
+      }
       if (!isWanted() || first !== this.#first || !page.length) return;
       this.#held = Math.min(this.#held, first);
       this.#put(page);
@@ -142,8 +141,7 @@ class Part implements TimelineWindow {
       if (!this.snapshot.hasNewer) return;
       this.#held = last;
       if ((this.#newest[0]?.seq ?? Infinity) <= last + 1 && last < endOf(this.#newest)) return; // the update after this task takes them
-      let page = await this.#fetch(last);
-      if (!page.some(isListed)) page = [...page, ...(await this.#ahead(page))];
+      const page = await this.#untilListed(await this.#fetch(last), last);
       if (isWanted() && last === this.#last && page.length) this.#put(page);
     });
   }
@@ -180,58 +178,39 @@ class Part implements TimelineWindow {
     return running;
   }
 
-  async #fetch(after: number, limit?: number): Promise<readonly Event[]> {
-    const page = await this.#client.call("history", this.#channel.id, after, limit);
-    if (page.length && page[0]!.seq > after + 1) this.#floor = page[0]!.seq;
+  async #fetch(after: number, limit?: number, direction: Direction = "forward"): Promise<readonly Event[]> {
+    const page = await this.#client.call("history", this.#channel.id, after, limit, direction);
+    if (page[0]?.isOldest) this.#floor = page[0].seq;
     return page.map((event) => (event.sender === this.#client.user ? { ...event, own: true } : event));
   }
 
   /** The page that ends directly before an event. Empty if there is none. */
   async #before(first: number): Promise<readonly Event[]> {
-    let page = await this.#fetch(Math.max(first - 1 - HISTORY_PAGE, 0));
-    // A short page shows how many events fit, which saves up to 100 requests for long messages.
+    const limit = Math.min(first - 1, HISTORY_PAGE);
+    let page = await this.#fetch(first - 1 - limit, limit, "backward");
+    // A short page of FETCH shows how many events fit, which saves up to 100 requests for long messages.
     if (page.length && endOf(page) < first - 1) page = await this.#range(first - page.length, first - 1);
+    if (!page.length) this.#floor = first;
     return endOf(page) < first - 1 ? [] : page.filter(({ seq }) => seq < first);
   }
 
-  /** What comes before a page that has nothing to list. */
-  async #behind([start]: readonly Event[]): Promise<readonly Event[]> {
-    const page = start && start.seq > this.#floor ? await this.#before(start.seq) : [];
-    const [next] = page;
-    if (!next || next.seq <= this.#floor || page.some(isListed)) return page;
-    const found = await this.#search(next.count!, this.#floor - 1, next.seq - 1);
-    return [...found.filter(({ seq }) => seq < next.seq), ...page];
-  }
-
-  /** What comes after a page that ends with nothing to list. */
-  async #ahead(known: readonly Event[]): Promise<readonly Event[]> {
-    const end = known.at(-1);
-    const page = end && end.seq < end.asOf ? await this.#fetch(end.seq) : [];
-    const last = page.at(-1);
-    if (!last || last.seq >= last.asOf || page.some(isListed)) return page;
-    return [...page, ...(await this.#search(last.count! + 1, last.seq, last.asOf))];
-  }
-
-  /** A page after `low` with the message that brings the count to `number`, or else one at that end of the range. */
-  async #search(number: number, low: number, high: number): Promise<readonly Event[]> {
-    while (high - low > HISTORY_PAGE) {
-      const middle = Math.floor((low + high) / 2);
-      const [event] = await this.#fetch(middle - 1, 1);
-      if (event && event.count! < number) low = middle;
-      else high = middle;
+  /** Continues a page until it has an event to list from `seq` on, or has reached the end. */
+  async #untilListed(page: readonly Event[], seq: number): Promise<readonly Event[]> {
+    const isEnough = (event: Event) => (event.seq >= seq && isListed(event)) || event.seq >= event.asOf;
+    for (let part = page; part.length && !part.some(isEnough); ) {
+      part = await this.#fetch(endOf(part));
+      page = thinned([...page, ...part]);
     }
-    return this.#range(low + 1, high);
+    return page;
   }
 
-  /**
-   * The events from `first` to `last`, or as many of them as exist. Of those that are not listed, only a page's ends.
-   */
+  /** The events from `first` to `last`, or as many of them as exist. */
   async #range(first: number, last: number): Promise<readonly Event[]> {
     const events: Event[] = [];
     for (let after = first - 1; after < last; after = endOf(events)) {
       const page = await this.#fetch(after);
       if (!page.length) break;
-      events.push(...page.filter((event, at) => isListed(event) || !at || at === page.length - 1));
+      events.push(...thinned(page));
     }
     return events;
   }
@@ -273,7 +252,7 @@ class Part implements TimelineWindow {
     if (newest.length && endOf(newest) >= this.#asOf) {
       const start = newest[0]!.seq;
       const missed = newest.filter(({ seq }) => seq > this.#asOf);
-      this.#isStale ||= this.#last > 0 && start > this.#asOf + 1;
+      this.#isStale ||= this.#last > 0 && this.#first < start && completeAfter(newest) > this.#asOf;
       this.#events = withChanges(this.#events, { events: missed }) as readonly Event[];
       this.#asOf = endOf(newest);
       this.#isStale ||=
@@ -301,7 +280,7 @@ class Part implements TimelineWindow {
         if (seq <= endOf(events)) continue;
         const page = await this.#fetch(seq - 1);
         if (!isWanted() || !page.length) return;
-        events.push(...page.filter((event, at) => isListed(event) || at === page.length - 1));
+        events.push(...thinned(page));
       }
       if (!isWanted()) return;
       this.#isStale = keysGained !== this.#keysGained;

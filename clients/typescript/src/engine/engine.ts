@@ -14,8 +14,8 @@ import {
   MARK_NEXT_MS,
   MARK_POLL_MS,
   MARK_REPEAT_MS,
-  PAGE,
   PREVIEWS_MAX,
+  RECOUNTS_MAX,
   RETRY_MS,
   SLOTS_FOR_SENDS,
   SYNC_MS,
@@ -32,14 +32,15 @@ import { Activity, PRESENCE } from "./activity.js";
 import { type Chan, infoOf, nameSenders, newChannel, snapshotOf } from "./channel.js";
 import { FirstScreen } from "./first-screen.js";
 import { Labels } from "./labels.js";
-import { type ListQuery, Loader } from "./loader.js";
+import { type Direction, type ListQuery, Loader } from "./loader.js";
 import { countLoaded, countThrough, Marks, markOf, updateMark } from "./marks.js";
+import { coveredBy } from "./message-pages.js";
 import { isOpen } from "./outbox.js";
 import { Rows } from "./rows.js";
 import { Sender } from "./sender.js";
 import type { Backend, Emit, Records, Row } from "./store.js";
 import { takeSummary } from "./summaries.js";
-import { type Event, eventOf, Timeline } from "./timeline.js";
+import { completeAfter, type Event, eventOf, eventsOf, Timeline } from "./timeline.js";
 
 /** In JOIN and LEAVE: the user of the session. */
 const NIL = "0".repeat(32);
@@ -248,8 +249,8 @@ export class Engine implements Session, Backend {
     return this.#loader.older(this.channel(id));
   }
 
-  history(id: string, after: number, limit?: number): Promise<readonly Event[]> {
-    return this.#loader.history(this.channel(id), after, limit);
+  history(id: string, after: number, limit?: number, direction?: Direction): Promise<readonly Event[]> {
+    return this.#loader.history(this.channel(id), after, limit, direction);
   }
 
   listed(id: string, query: ListQuery) {
@@ -403,17 +404,16 @@ export class Engine implements Session, Backend {
       case "DELIVER": {
         const chan = this.channel(frame.channel);
         this.add(chan, [eventOf(frame)]);
-        if (chan.line.cursor < chan.line.head) this.load(chan);
+        // A flood of changes may have pushed all messages out of the timeline.
+        if (chan.line.cursor < chan.line.head || !chan.line.last) this.load(chan);
         break;
       }
       case "LAGGED":
         if (frame.all) this.#catchUp();
         else {
           const chan = this.channel(frame.channel!);
-          // The timeline may skip a long gap, and only the inbox knows how much of it is unread. It follows a little
-          // later.
-          if (!chan.isLive || frame.head! > chan.line.cursor + PAGE) void this.#sync(chan.isLive);
           if (chan.isLive) this.#advance(chan, frame.head!);
+          else void this.#sync();
         }
         break;
       case "READ_UPDATE":
@@ -527,6 +527,37 @@ export class Engine implements Session, Backend {
     // The newest events may have been changes, and these the ones before them.
     if (chan.moved && chan.line.cursor >= chan.line.head) chan.moved = chan.line.last?.time ?? chan.moved;
     this.touch(chan);
+  }
+
+  /** Takes a page of the newest events. The timeline starts over unless the page has all that follow its own. */
+  addPage(page: Frame<"PAGE" | "HISTORY_PAGE">): void {
+    const chan = this.channel(page.channel);
+    const { line } = chan;
+    const events = page.name === "PAGE" ? eventsOf(page) : coveredBy(page, chan.moved);
+    if (!events.length || events.at(-1)!.seq <= line.cursor) return;
+    const after = events[0]!.seq - 1;
+    if (line.cursor < completeAfter(events)) this.skip(chan, after);
+    if (line.cursor === after) line.messages = page.messages;
+    if (page.name === "HISTORY_PAGE" && !page.more) line.floor = after + 1;
+    this.add(chan, events);
+  }
+
+  /** Forgets the events of a channel, and continues after `cursor`. */
+  skip(chan: Chan, cursor: number): void {
+    chan.line.jump(cursor);
+    void this.#recount(chan);
+  }
+
+  /**
+   * Only the inbox knows how many of the skipped events are unread. It learns of them later than the session, and does
+   * not announce that for a subscribed channel.
+   */
+  async #recount(chan: Chan): Promise<void> {
+    const isBehind = () => chan.watchers && markOf(chan).counted < chan.line.before && !this.isClosed;
+    for (let left = RECOUNTS_MAX; left && isBehind(); left--) {
+      await new Promise((resolve) => setTimeout(resolve, SYNC_MS));
+      if (isBehind()) void this.#sync();
+    }
   }
 
   /** Takes an event that is new and next. */

@@ -13,7 +13,6 @@ import { Reader } from "../wire/bytes.js";
 import { decode, type Fields, type Frame, split } from "../wire/frames.js";
 import type { Chan } from "./channel.js";
 import type { Engine } from "./engine.js";
-import { eventsOf } from "./timeline.js";
 
 /** The answer over HTTP. */
 interface Screen {
@@ -65,7 +64,8 @@ export class FirstScreen {
 
   async #download(signal: AbortSignal): Promise<Screen | void> {
     const headers = { authorization: `Bearer ${this.token}` };
-    const answer = await fetch(httpAddressOf("/v1/inbox/frames", this.#url), { headers, signal });
+    const query = this.#engine.summaries ? "?history=true" : "";
+    const answer = await fetch(httpAddressOf("/v1/inbox/frames", this.#url) + query, { headers, signal });
     const body = new Reader(new Uint8Array(await answer.arrayBuffer()));
     if (!answer.ok) return;
     return { epoch: body.varint(), frames: split(body.take(body.left), Infinity).map((part) => decode(part)) };
@@ -86,12 +86,7 @@ export class FirstScreen {
     for (const frame of frames) {
       if (frame?.name === "MEMBERS_PAGE") {
         for (const { member, user } of frame.members) engine.channel(frame.channel).names.set(member, user);
-      } else if (frame?.name === "PAGE" && frame.first) {
-        const chan = engine.channel(frame.channel);
-        if (chan.line.cursor < frame.first - 1) chan.line.jump(frame.first - 1);
-        if (chan.line.cursor === frame.first - 1) chan.line.messages = frame.messages;
-        engine.add(chan, eventsOf(frame));
-      }
+      } else if (frame?.name === "PAGE" || frame?.name === "HISTORY_PAGE") engine.addPage(frame);
     }
     for (const chan of channels) if (chan.moved) void engine.load(chan); // what did not fit
     return true;

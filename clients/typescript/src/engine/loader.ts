@@ -12,11 +12,28 @@ import type { Answer, Fields, Request } from "../wire/frames.js";
 import { Freshness, MemberList } from "../wire/values.js";
 import type { Chan } from "./channel.js";
 import type { Engine } from "./engine.js";
+import { coveredBy, MessagePages, shownIn } from "./message-pages.js";
 import { currentOf, type Event, eventsOf, messagesIn } from "./timeline.js";
 
 /** What the loader needs from the engine. */
-type Host = Pick<Engine, "epoch" | "rows" | "summaries" | "enter" | "ask" | "unsubscribe" | "add" | "touch" | "remove">;
+type Host = Pick<
+  Engine,
+  | "connection"
+  | "epoch"
+  | "rows"
+  | "summaries"
+  | "enter"
+  | "ask"
+  | "unsubscribe"
+  | "add"
+  | "addPage"
+  | "skip"
+  | "touch"
+  | "remove"
+>;
 
+/** Asks for a page of messages that has the beginning of a range, or its end, and may reach beyond the other end. */
+export type Direction = "forward" | "backward";
 export type ListQuery = Omit<Request<"LIST">, "channel" | "limit">;
 type MembersPage = Fields<"MEMBERS_PAGE">;
 
@@ -33,9 +50,11 @@ export async function allMembers(load: (after: number) => Promise<MembersPage>):
 
 export class Loader {
   readonly #host: Host;
+  readonly #pages: MessagePages;
 
   constructor(host: Host) {
     this.#host = host;
+    this.#pages = new MessagePages(host);
   }
 
   /** Loads until nothing is missing. Calls during a run make it check again. */
@@ -72,20 +91,33 @@ export class Loader {
       if (line.cursor === answer.head) line.messages = answer.messages;
       return true;
     }
+    const isSparse = this.#pages.fill(chan);
+    const isBare = isShown && (isSparse ? shownIn(line.events) : line.events).length < PAGE / 2 && line.hasOlder;
     // Whatever the list has loaded, clients that open a channel ask for the same page, so that a gateway can share it.
-    const isBare = isShown && line.events.length < PAGE / 2 && line.hasOlder;
-    if (isBare && line.events.length && line.before >= line.head - PAGE && (await this.older(chan, line.head)))
-      return true;
+    const isNearEnd = !isSparse && line.events.length && line.before >= line.head - PAGE;
+    if (isBare && isNearEnd && (await this.older(chan, line.head))) return true;
     const after = line.cursor;
     if (after < line.head) {
       if (line.head - after > (isShown && !isBare ? GAP_MAX : PAGE) || !line.events.length) {
-        line.jump(Math.max(line.head - (isShown ? PAGE : 1), line.floor - 1));
+        const limit = isShown ? PAGE : 1;
+        if (isSparse) return this.#newest(chan, limit);
+        host.skip(chan, Math.max(line.head - limit, line.floor - 1));
       }
       return this.#gap(chan);
     }
-    if ((isShown ? line.events.length < PAGE / 2 : !line.last) && line.hasOlder)
-      return this.older(chan, line.before, chan);
+    if (isShown ? isBare : !line.last && line.hasOlder) return this.older(chan, line.before, chan);
     return this.#name(chan, line.events, chan);
+  }
+
+  /** Loads the newest page of messages. */
+  async #newest(chan: Chan, limit: number): Promise<boolean> {
+    const { line } = chan;
+    const { cursor, head } = line;
+    const page = await this.#pages.load(chan, { position: 0, limit, forward: false }, chan, head);
+    if (!page || chan.line !== line) return true;
+    if (page.name === "RESET") return this.#reset(chan, page);
+    this.#host.addPage(page);
+    return line.cursor > cursor || this.#gap(chan); // FETCH finds out why there is nothing to read
   }
 
   async #gap(chan: Chan): Promise<boolean> {
@@ -142,19 +174,28 @@ export class Loader {
     const { line } = chan;
     const { before } = line;
     if (!line.hasOlder) return false;
+    const query = { position: before + 1, limit: PAGE, forward: false };
+    const page = this.#pages.fill(chan) && (await this.#pages.load(chan, query, expires, line.head));
     const events: Event[] = [];
-    const first = Math.max(end - PAGE, line.floor - 1);
-    for (let after = first; after < before || !events.length; after = events.at(-1)!.seq) {
-      const page = await this.#fetch(chan, after, end - after, expires);
-      if (page.name === "RESET") return this.#reset(chan, page);
-      if (!page.first) return false;
-      events.push(...eventsOf(page)); // a page may end early (W-FETCH-1)
+    if (!page) {
+      const first = Math.max(end - PAGE, line.floor - 1);
+      for (let after = first; after < before || !events.length; after = events.at(-1)!.seq) {
+        const part = await this.#fetch(chan, after, end - after, expires);
+        if (part.name === "RESET") return this.#reset(chan, part);
+        if (!part.first) return false;
+        events.push(...eventsOf(part)); // a page may end early (W-FETCH-1)
+      }
+    } else if (page.name === "RESET") return this.#reset(chan, page);
+    else {
+      if (!page.more) line.floor = page.after + 1;
+      if (page.last === before) events.push(...coveredBy(page, chan.moved));
     }
-    if (chan.line === line && line.before === before) {
-      line.events = [...events.filter(({ seq }) => seq <= before), ...line.events];
+    if (events.length && chan.line === line && line.before === before) {
+      line.prepend(events.filter(({ seq }) => seq <= before));
       this.#host.add(chan, events);
     }
     this.#host.touch(chan);
+    if (!events.length && line.hasOlder) return false; // the history of a former member ends earlier
     void this.run(chan);
     return line.hasOlder;
   }
@@ -165,20 +206,29 @@ export class Loader {
     return { more: page.more, events: await this.#withSenders(chan, currentOf(page.events, page)) };
   }
 
-  /** Events after this one. The timeline does not change. */
-  async history(chan: Chan, after: number, limit = HISTORY_PAGE): Promise<readonly Event[]> {
+  /** Events after this one, or with `direction` a page of messages if there is one. The timeline does not change. */
+  async history(chan: Chan, after: number, limit = HISTORY_PAGE, direction?: Direction): Promise<readonly Event[]> {
+    const forward = direction === "forward";
+    const position = forward ? after : after + limit + 1;
     const fields = { channel: chan.id, after, epoch: this.#host.epoch, limit, current: true };
-    const row = limit === 1 && this.#host.rows && (await this.#row(chan, after + 1));
-    const page = row || (await this.#host.ask("FETCH", { ...fields, freshness: Freshness.Linearizable }));
-    if (page.name !== "RESET") {
-      let count = page.messages;
-      return this.#withSenders(
-        chan,
-        eventsOf(page).map((event) => ({ ...event, count: (count += messagesIn([event])) })),
-      );
+    const page =
+      (direction && (await this.#pages.load(chan, { position, limit, forward }, true))) ||
+      (limit === 1 && this.#host.rows && (await this.#row(chan, after + 1))) ||
+      (await this.#host.ask("FETCH", { ...fields, freshness: Freshness.Linearizable }));
+    if (page.name === "RESET") {
+      // Retention has deleted the events before the floor, or there are none yet.
+      if (after >= page.floor! - 1) return [];
+      const [first, ...rest] = await this.history(chan, page.floor! - 1, limit);
+      return first ? [{ ...first, isOldest: true }, ...rest] : [];
     }
-    // Retention has deleted the events before the floor, or there are none yet.
-    return after < page.floor! - 1 ? this.history(chan, page.floor! - 1, limit) : [];
+    const events = page.name === "PAGE" ? eventsOf(page) : coveredBy(page, chan.moved);
+    if (page.name === "HISTORY_PAGE" && events[0] && (forward ? page.after > after : !page.more))
+      events[0] = { ...events[0], isOldest: true };
+    let count = page.messages;
+    return this.#withSenders(
+      chan,
+      events.map((event) => ({ ...event, count: (count += messagesIn([event])) })),
+    );
   }
 
   async #withSenders(chan: Chan, events: Event[]): Promise<readonly Event[]> {
@@ -189,7 +239,7 @@ export class Loader {
   /** Looks up a page of senders who are not known, even if they have left. Returns false if all are known. */
   async #name(chan: Chan, events: readonly Event[], expires: Expiry = false): Promise<boolean> {
     const { names } = chan;
-    const missing = [...events.map(({ from }) => from), ...chan.typing].filter((from) => !names.has(from));
+    const missing = [...events.map(({ from }) => from), ...chan.typing].filter((from) => from && !names.has(from));
     if (!missing.length) return false;
     const before = Math.min(...missing) - 1;
     await this.#page(chan, before, MemberList.All, expires, Math.min(Math.max(...missing) - before, 200));

@@ -11,6 +11,7 @@ export type RowFrames = { [F in Frame as F["name"]]?: F };
 interface Wanted {
   readonly channel: string;
   readonly seq: number | undefined;
+  readonly isPreview: boolean;
   readonly resolve: (frames: RowFrames) => void;
 }
 
@@ -23,18 +24,24 @@ export class Rows {
     private readonly session: () => { readonly token: string; readonly epoch: number } | undefined,
   ) {}
 
-  /** Loads an event, or without `seq` the settings, together with all others that are asked for at the same time. */
-  load(channel: string, seq?: number): Promise<RowFrames> {
+  /**
+   * Loads an event, or without `seq` the settings, together with all others that are asked for at the same time.
+   * `isPreview` asks for the page of messages that ends with `seq`.
+   */
+  load(channel: string, seq?: number, isPreview = false): Promise<RowFrames> {
     if (!this.#wanted.length) setTimeout(() => this.#flush());
-    return new Promise((resolve) => this.#wanted.push({ channel, seq, resolve }));
+    return new Promise((resolve) => this.#wanted.push({ channel, seq, isPreview, resolve }));
   }
 
   #flush(): void {
-    const events = this.#wanted.filter(({ seq }) => seq);
-    const groups = this.#wanted.filter(({ seq }) => !seq);
+    const previews = this.#wanted.filter(({ isPreview }) => isPreview);
+    const events = this.#wanted.filter(({ seq, isPreview }) => seq && !isPreview);
+    const groups = this.#wanted.filter(({ seq, isPreview }) => !seq && !isPreview);
     this.#wanted = [];
-    while (events.length || groups.length) {
-      void this.#answer([...events.splice(0, ROW_EVENTS_MAX), ...groups.splice(0, ROW_GROUPS_MAX)]);
+    while (previews.length || events.length || groups.length) {
+      // A request has only one of the two kinds.
+      const some = (previews.length ? previews : events).splice(0, ROW_EVENTS_MAX);
+      void this.#answer([...some, ...groups.splice(0, ROW_GROUPS_MAX)]);
     }
   }
 
@@ -52,10 +59,11 @@ export class Rows {
   async #download(rows: readonly Wanted[]): Promise<readonly (Frame | undefined)[]> {
     const session = this.session();
     if (!session) return [];
-    const answer = await fetch(httpAddressOf("/v1/inbox/rows", this.url), {
+    const query = rows[0]!.isPreview ? "?history=true" : "";
+    const answer = await fetch(httpAddressOf("/v1/inbox/rows", this.url) + query, {
       method: "POST",
       headers: { authorization: `Bearer ${session.token}`, "content-type": "application/json" },
-      body: JSON.stringify({ rows }),
+      body: JSON.stringify({ rows: rows.map(({ channel, seq }) => ({ channel, seq })) }),
       signal: AbortSignal.timeout(ROWS_MS),
     });
     const body = new Reader(new Uint8Array(await answer.arrayBuffer()));

@@ -4,10 +4,7 @@ import type { Fields, Frame } from "../wire/frames.js";
 import { Kind } from "../wire/values.js";
 import type { Engine } from "./engine.js";
 import { withTallies } from "./tallies.js";
-import { eventOf } from "./timeline.js";
-
-/** No member has this number. */
-const NO_SENDER = 0;
+import { standIn } from "./timeline.js";
 
 /** Applies a DIGEST or an AUDIENCE, and ignores other frames. */
 export function takeSummary(engine: Engine, frame: Frame): void {
@@ -25,9 +22,7 @@ function takeDigest(engine: Engine, { channel, after, last: seq, tallies }: Fiel
   const { line } = chan;
   line.raise(seq);
   if (after <= line.cursor && line.cursor < seq && line.messages !== undefined) {
-    const empty = { sender: NO_SENDER, origin: undefined, attributes: new Map(), body: new Uint8Array() };
-    const event = { ...eventOf({ ...empty, seq, kind: Kind.Reaction, ts: chan.moved }), tallies };
-    chan.names.set(NO_SENDER, undefined); // the loader must not ask for it
+    const event = { ...standIn(seq, chan.moved), type: Kind.Reaction, tallies };
     line.events = withTallies(line.events, event);
     line.cursor = seq - 1;
     engine.add(chan, [event]);

@@ -1,5 +1,5 @@
 /**
- * The loaded events of one channel, without gaps other than those of digests.
+ * The loaded events of one channel, without gaps other than those of digests and of pages of messages.
  *
  *     events   1 … before │ before + 1 … cursor │ gap │ held … head
  *                older()   └───── events ──────┘ FETCH  └ arrived early
@@ -11,6 +11,7 @@ import { decodeText, toHex } from "../wire/bytes.js";
 import type { Fields, PageEvent } from "../wire/frames.js";
 import { Attribute, isEncrypted, Kind, MEMBERSHIP_BYTES, SYSTEM_ATTRIBUTE, USER_BYTES } from "../wire/values.js";
 import { apply, EMPTY, isChange, isThreadOnly, numberIn, numbersIn } from "./changes.js";
+import { withTallies } from "./tallies.js";
 
 /** An event with what is not public. */
 export interface Event extends ChannelEvent {
@@ -26,6 +27,10 @@ export interface Event extends ChannelEvent {
   readonly count?: number;
   /** Only in the event that stands for a digest. It has the number of the last reaction. */
   readonly tallies?: Fields<"DIGEST">["tallies"];
+  /** How many events directly before this one a page of messages has left out. Its stand-ins have at least 0. */
+  readonly skipped?: number;
+  /** Whether `history` has found that nothing before this event can be read. */
+  readonly isOldest?: boolean;
 }
 
 export type Wired = PageEvent & { seq: number; channel?: string };
@@ -40,6 +45,27 @@ export function eventOf(wired: Wired): Event {
     const type = wired.kind === Kind.Message && !isThreadOnly(wired.attributes) ? Kind.Message : Kind.Unreadable;
     return { ...read({ ...wired, kind: Kind.Unreadable, attributes: new Map() }), type };
   }
+}
+
+/** A change without content, in the place of events that the client does not get. No member has the number 0. */
+export const standIn = (seq: number, ts: number): Event => ({
+  ...read({ seq, ts, kind: Kind.Unreadable, sender: 0, origin: undefined, attributes: new Map(), body: EMPTY }),
+  kind: "change",
+});
+
+/** The number after which these events lack nothing that a page of messages leaves out. */
+export const completeAfter = (events: readonly Event[]): number =>
+  events.findLast(({ skipped }) => skipped !== undefined)?.seq ?? (events[0]?.seq ?? 1) - 1;
+
+/** The events with those of the changes that they do not include yet. */
+export function withLater(events: readonly Event[], changes: readonly Event[]): readonly Event[] {
+  const line = new Timeline();
+  line.events = events;
+  for (const change of changes) {
+    line.events = withTallies(line.events, change);
+    line.affect(change);
+  }
+  return line.events;
 }
 
 function publicKind(kind: Kind, user: string | undefined): ChannelEvent["kind"] {
@@ -160,11 +186,17 @@ export class Timeline {
     this.#held.clear();
   }
 
+  /** Takes the events before the loaded ones. Changes may have arrived while they were on their way. */
+  prepend(older: readonly Event[]): void {
+    const later = this.events.filter(({ seq }) => older.some(({ asOf }) => seq > asOf));
+    this.events = [...withLater(older, later), ...this.events];
+  }
+
   /** Takes an event that was delivered or fetched. Returns the events that are new and next. */
   offer(event: Event): Event[] {
     this.raise(event.seq);
     if (event.seq <= this.cursor) return [];
-    if (event.seq > this.cursor + 1 || this.messages === undefined) {
+    if (event.seq > this.cursor + 1 + (event.skipped ?? 0) || this.messages === undefined) {
       if (this.#held.size < HELD_MAX) this.#held.set(event.seq, event);
       return [];
     }

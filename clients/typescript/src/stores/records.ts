@@ -4,6 +4,7 @@ import { disowned } from "../base/errors.js";
 import { SAVE_MS, SAVED_EVENTS } from "../base/limits.js";
 import type { Chan, Facts } from "../engine/channel.js";
 import type { Engine, Meta } from "../engine/engine.js";
+import { newestOf } from "../engine/message-pages.js";
 import type { Send } from "../engine/outbox.js";
 import type { Entry, Records } from "../engine/store.js";
 
@@ -79,7 +80,7 @@ function pack([key, value]: Entry): Entry {
   if (!value || !key.startsWith("c/")) return [key, value];
   const { class: kind, peer, moved, names, mark, label, line } = value as Chan;
   const facts: Facts = { class: kind, peer, moved, names, mark, label };
-  return [key, moved ? { facts, line: { ...line, events: line.events.slice(-SAVED_EVENTS) } } : undefined];
+  return [key, moved ? { facts, line: { ...line, events: newestOf(value as Chan, SAVED_EVENTS) } } : undefined];
 }
 
 function restore(engine: Engine, records: Map<string, unknown>): void {

@@ -5,7 +5,7 @@ import { checkNumber } from "../base/arguments.js";
 import type { ClientView } from "../client/client.js";
 import { eventAt } from "../client/messages.js";
 import { withChanges } from "../client/window.js";
-import type { Event } from "../engine/timeline.js";
+import { completeAfter, type Event } from "../engine/timeline.js";
 import type { ThreadSnapshot, ThreadWindow } from "./api.js";
 import { REPLIES_MAX } from "./limits.js";
 import { type Page, Pages } from "./pages.js";
@@ -131,7 +131,8 @@ export class Replies implements ThreadWindow {
     const newest = this.#newest;
     const known = newest.find((event) => event.seq === this.first);
     // A young thread is among the newest events, which the device also has without a connection.
-    if (known) return [known, { events: [], from: 0, asOf: newest.at(-1)!.seq, isEnd: true }];
+    if (known && newest.filter(({ thread }) => thread === this.first).length >= known.replies)
+      return [known, { events: [], from: 0, asOf: newest.at(-1)!.seq, isEnd: true }];
     const [root, end] = await Promise.all([eventAt(this.client, this.#channel.id, this.first), this.#pages.before()]);
     return [root as Event | undefined, seq >= end.from ? end : await this.#pages.after(Math.max(seq - 1, 0))];
   }
@@ -154,7 +155,7 @@ export class Replies implements ThreadWindow {
     const hasNewKeys =
       this.#keysGained !== this.#channel.events.snapshot.keysGained &&
       this.#events.some(({ unreadable }) => unreadable);
-    if (hasNewKeys || (newest[0]?.seq ?? 0) > this.#asOf + 1) {
+    if (hasNewKeys || completeAfter(newest) > this.#asOf) {
       // The newest events have skipped a gap, which may have had replies and deletions. A failure waits for the next
       // change.
       const isDue = !this.#isLoading && !this.#channel.events.snapshot.loading;

@@ -103,7 +103,7 @@ const eventFields = struct({ kind, sender: varint32, ts: time, origin, attribute
 const pageEvent = flagged(struct({}), eventFields);
 export type PageEvent = ValueOf<typeof eventFields>;
 
-/** An event of LISTED: its number, then as in a PAGE. */
+/** An event of LISTED or HISTORY_PAGE: its number, then as in a PAGE. */
 const listedEvent = flagged(struct({ seq: varint }), eventFields);
 
 /** What later events have changed in an event of a PAGE. */
@@ -168,6 +168,16 @@ const LAYOUTS = {
     current: flag(4),
     channel: id,
     after: varint,
+    epoch: varint,
+    limit: varint16,
+    atLeast: when([Freshness.AtLeast], varint),
+  }),
+  HISTORY: layout(0x2e, {
+    request: varint,
+    freshness: variant<Freshness>(Freshness.Linearizable),
+    forward: flag(4),
+    channel: id,
+    position: varint,
     epoch: varint,
     limit: varint16,
     atLeast: when([Freshness.AtLeast], varint),
@@ -266,6 +276,25 @@ const LAYOUTS = {
     },
     (page) => !page.first === !page.events.length,
   ),
+  HISTORY_PAGE: layout(
+    0x6e,
+    {
+      more: flag(1),
+      request: varint,
+      channel: id,
+      head: varint,
+      after: varint,
+      last: varint,
+      messages: varint,
+      events: list(200, listedEvent),
+      changes: list(200, change),
+    },
+    ({ head, after, last, events, changes }) =>
+      changes.every((change) => events.some(({ seq }) => seq === change.seq)) &&
+      after <= last &&
+      last <= head &&
+      events.every(({ seq }, at) => seq > (events[at - 1]?.seq ?? after) && seq <= last),
+  ),
   SYNCED: layout(0x51, { more: flag(1), request: varint, cursor: varint, entries: list(200, struct(row)) }),
   SUBSCRIBED: layout(0x52, { request: varint, channel: id, head: varint, messages: varint, member: varint32 }),
   CHANNEL: layout(0x53, { request: varint, channel: id, class: channelClass, head: varint, member: varint32 }),
@@ -334,6 +363,7 @@ type Layouts = typeof LAYOUTS;
 /** The frame that answers each request. */
 const ANSWERS = {
   FETCH: "PAGE",
+  HISTORY: "HISTORY_PAGE",
   SYNC: "SYNCED",
   SUBSCRIBE: "SUBSCRIBED",
   CREATE: "CHANNEL",
@@ -374,7 +404,7 @@ export type RequestName = keyof Answers;
 export type Request<N extends RequestName> = { [K in RequestName]: Omit<Fields<K>, "request"> }[N];
 /** The answer to a request that was not refused. One with a cursor may get RESET. */
 export type Answer<N extends RequestName> = Frame<
-  Answers[N] | (N extends "FETCH" | "SYNC" | "SUBSCRIBE" ? "RESET" : never)
+  Answers[N] | (N extends "FETCH" | "HISTORY" | "SYNC" | "SUBSCRIBE" ? "RESET" : never)
 >;
 
 const BY_TYPE = new Map(Object.entries(LAYOUTS).map(([name, { type }]) => [type, name as FrameName]));

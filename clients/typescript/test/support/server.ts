@@ -22,6 +22,8 @@ const membership = (user: string, member: number): Uint8Array =>
   Buffer.concat([Buffer.from(user, "hex"), Buffer.from([0, 0, 0, member])]);
 const hash = (text: string): string => createHash("sha256").update(text).digest("hex").slice(0, 32);
 const isCounted = ({ kind, attributes }: Wired): boolean => kind === Kind.Message && !isThreadOnly(attributes);
+const isShown = ({ kind, attributes }: Wired): boolean =>
+  kind !== Kind.Edit && kind !== Kind.Reaction && !isThreadOnly(attributes);
 export const userOf = (name: string): string => hash(name);
 
 interface Channel {
@@ -109,6 +111,8 @@ class FakeSocket {
 
 export class FakeServer {
   isUp = true;
+  /** False for a server of version 0.1. */
+  hasHistory = true;
   /** Limits in WELCOME. A session that exceeds them is closed. */
   rate = 0;
   burst = 0;
@@ -430,6 +434,28 @@ export class FakeServer {
           changes,
         });
       }
+      case "HISTORY": {
+        if (!mine) return refuse(frame.request, 62);
+        if (!this.hasHistory) return refuse(frame.request, 61);
+        const { request, forward, position, limit } = frame;
+        const { length: head } = mine.events;
+        const end = forward ? Math.min(position, head) : Math.min(position ? position - 1 : head, head);
+        const shown = (forward ? mine.events.slice(end) : mine.events.slice(0, end)).filter(isShown);
+        const more = shown.length > limit;
+        const range = forward ? shown.slice(0, limit) : shown.slice(-limit);
+        const after = forward ? end : more ? range[0]!.seq - 1 : 0;
+        return session.send("HISTORY_PAGE", {
+          request,
+          channel: mine.id,
+          more,
+          head,
+          after,
+          last: forward ? (more ? range.at(-1)!.seq : head) : end,
+          messages: this.messages(mine, after),
+          events: range.map((event) => mine.changes.current(this.seenBy(user, mine, event))),
+          changes: mine.changes.of(range, mine.members.indexOf(user) + 1),
+        });
+      }
       case "LIST": {
         if (!mine) return refuse(frame.request, 62);
         const { request, first, before, limit } = frame;
@@ -452,8 +478,9 @@ export class FakeServer {
           const role = at ? ("member" as const) : ("owner" as const);
           return { member: at + 1, user: other!, role, until: 0 };
         });
-        const page = rows.filter(({ member, user }) => user && member > frame.after);
-        return session.send("MEMBERS_PAGE", { request: frame.request, more: false, channel: mine.id, members: page });
+        const later = rows.filter(({ member, user }) => user && member > frame.after);
+        const page = { more: later.length > frame.limit, members: later.slice(0, frame.limit) };
+        return session.send("MEMBERS_PAGE", { request: frame.request, channel: mine.id, ...page });
       }
       case "DESCRIBE": {
         if (!mine) return refuse(frame.request, 62);
