@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 use throng_base::Instant;
-use throng_wire::frame::{Fetch, Frame, Op, Sync};
+use throng_wire::frame::{Fetch, Frame, History, Op, Sync};
 use throng_wire::{ChannelId, Epoch, RequestId};
 
 use crate::uplink::Question;
@@ -118,7 +118,9 @@ impl Requests {
         pending.phase = Phase::Sent(question);
         let Owner::User(request) = &pending.owner else { unreachable!("own requests never wait") };
         let mut request = Op::clone(request);
-        if let Op::Fetch(Fetch { epoch, .. }) | Op::Sync(Sync { epoch, .. }) = &mut request
+        if let Op::Fetch(Fetch { epoch, .. })
+        | Op::History(History { epoch, .. })
+        | Op::Sync(Sync { epoch, .. }) = &mut request
             && *epoch == CURRENT_EPOCH
         {
             *epoch = current;

@@ -1,6 +1,7 @@
 //! [`Client`], the handle to a connection.
 
 mod driver;
+mod history;
 mod keeper;
 mod start;
 pub(crate) mod subscription;

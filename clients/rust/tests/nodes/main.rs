@@ -2,6 +2,7 @@
 
 mod discovery;
 mod fallback;
+mod history;
 mod proxy;
 mod signals;
 mod store;
