@@ -62,6 +62,22 @@ fn people_with_accounts_run_a_group_from_the_terminal() {
 }
 
 #[test]
+fn edits_do_not_push_messages_off_the_screen() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start_limited(dir.path());
+    let chat =
+        |lines: &str| rig::chat(&mut command(&node, dir.path(), "alice", &["chat", "--with", "bob"]), lines);
+    chat(&format!("first\nsecond\n{}third", "/edit 4 changed\n".repeat(25)));
+    let printed = chat("/before 30\n/after 2");
+    assert_eq!(
+        printed.matches("#3 alice: first").count(),
+        3,
+        "at the start, and for each command: {printed}"
+    );
+    assert!(printed.contains("#4 alice: changed (edited)\n#30 alice: third"), "{printed}");
+}
+
+#[test]
 fn a_command_finds_a_gateway_from_one_url_and_keeps_the_list() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = Node::start_limited(dir.path());

@@ -3,11 +3,11 @@
 use std::io::{IsTerminal, stdin};
 use std::ops::ControlFlow;
 
+use throng_client::Error;
 use throng_client::encryption::{self, Encryption, Query};
-use throng_client::{Cursor, Error};
 use throng_runtime::{outln, unix_millis};
 use throng_wire::attributes::AttributesError;
-use throng_wire::frame::{Freshness, MemberList, Selection};
+use throng_wire::frame::{MemberList, Selection};
 use throng_wire::{Attributes, Content, ServerTs};
 
 use super::conversation::Conversation;
@@ -17,7 +17,7 @@ use super::input::Line;
 use crate::error::Failure;
 
 /// Why a line was not carried out.
-enum NotDone {
+pub(super) enum NotDone {
     /// The server has refused it for this reason. The chat continues.
     Refused(String),
     Failed(Failure),
@@ -26,6 +26,12 @@ enum NotDone {
 
 /// The most hits that `/search` prints.
 const HITS_MAX: usize = 20;
+
+impl NotDone {
+    pub(super) fn no_such_event() -> Self {
+        Self::Refused("the history has no such event".into())
+    }
+}
 
 impl From<encryption::Error> for NotDone {
     fn from(error: encryption::Error) -> Self {
@@ -49,7 +55,7 @@ impl From<Error> for NotDone {
     fn from(error: Error) -> Self {
         match error {
             Error::Refused(code, detail) => Self::Refused(format!("{code}: {}", escaped(&detail))),
-            Error::Reset { .. } => Self::Refused("the history has no such event".into()),
+            Error::Reset { .. } => Self::no_such_event(),
             error => Self::Failed(failed("the request failed", &error)),
         }
     }
@@ -83,12 +89,7 @@ impl Conversation {
             Line::InThread(seq, text) => self.answer(text, |others| others.with_thread(seq)).await?,
             Line::Edit(seq, text) => _ = self.publish(Content::edit(seq, text.to_owned())).await?,
             Line::Change(content) => _ = self.publish(content).await?,
-            Line::History { after, limit } => {
-                let page = client
-                    .fetch_current(channel, Cursor::after(after), limit, Freshness::Linearizable)
-                    .await?;
-                self.print(&page.events, &page.changes).await?;
-            }
+            Line::History(part, seq) => self.print_part(part, seq).await?,
             Line::List(selection) => self.list(selection).await?,
             Line::Members => {
                 self.list_members().await?;

@@ -42,8 +42,13 @@ pub(super) const HELP: &str = "\
 /help               print this list
 Every other line is a message. @NAME mentions a member, and @everyone all of them.";
 
-/// Number of events that a command for history prints.
-const PAGE_EVENTS: u64 = 20;
+/// Where the printed history lies, as seen from an event.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Part {
+    Before,
+    Around,
+    After,
+}
 
 /// The request that one input line contains.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,10 +59,7 @@ pub(super) enum Line<'a> {
     Edit(Seq, &'a str),
     /// A deletion, a reaction or a pin.
     Change(Content),
-    History {
-        after: Seq,
-        limit: u16,
-    },
+    History(Part, Seq),
     List(Selection),
     Members,
     Add(&'a str),
@@ -90,17 +92,13 @@ impl<'a> Line<'a> {
         let number = number.trim_start_matches('#').parse().ok();
         let seq = Seq(number.filter(|number| *number <= throng_wire::varint::MAX)?);
         let react = |is_added| Self::Change(Content::reaction(seq, Reaction { is_added, emoji: text }));
-        let history = |back: u64, limit: u64| Self::History {
-            after: Seq(seq.0.saturating_sub(back)),
-            limit: limit.min(PAGE_EVENTS) as u16,
-        };
         Some(match (command, text) {
             ("/delete", "") => Self::Change(Content::deletion(seq)),
             ("/pin" | "/unpin", "") => Self::Change(Content::pin(seq, command == "/pin")),
             ("/thread", "") => Self::List(Selection::Thread { first: seq, before: Seq(0) }),
-            ("/before", "") if seq.0 > 1 => history(PAGE_EVENTS + 1, seq.0 - 1),
-            ("/around", "") => history(PAGE_EVENTS / 2, PAGE_EVENTS),
-            ("/after", "") => history(0, PAGE_EVENTS),
+            ("/before", "") if seq.0 > 1 => Self::History(Part::Before, seq),
+            ("/around", "") => Self::History(Part::Around, seq),
+            ("/after", "") => Self::History(Part::After, seq),
             (_, "") => return None,
             ("/reply", _) => Self::Reply(seq, text),
             ("/thread", _) => Self::InThread(seq, text),
@@ -175,8 +173,8 @@ mod tests {
     fn commands_have_arguments() {
         assert_eq!(read("/edit #7 see you at six"), Line::Edit(Seq(7), "see you at six"));
         assert_eq!(read("/mute bob 5m"), Line::Moderate("bob", Measure::Mute(ServerTs(301_000))));
-        assert_eq!(read("/before 5"), Line::History { after: Seq(0), limit: 4 });
-        assert_eq!(read("/before 50"), Line::History { after: Seq(29), limit: 20 });
+        assert_eq!(read("/before 5"), Line::History(Part::Before, Seq(5)));
+        assert_eq!(read("/around #50"), Line::History(Part::Around, Seq(50)));
         assert_eq!(read("/name 7 hills"), Line::Configure(Setting::Name("7 hills".into())));
     }
 

@@ -5,6 +5,7 @@ mod conversation;
 mod encryption;
 mod files;
 pub(crate) mod format;
+mod history;
 mod input;
 mod search;
 
@@ -27,9 +28,6 @@ use crate::chat::device::Use;
 use crate::cli::{ChatArgs, GroupArgs, HistoryArgs, SendArgs, TailArgs};
 use crate::error::Failure;
 use crate::random::random_id;
-
-/// Number of earlier messages that `throng chat` shows at its start.
-const CHAT_BACKLOG: u64 = 20;
 
 /// How long a command waits silently before it prints what it is waiting for.
 const SAY_AFTER: Duration = Duration::from_secs(2);
@@ -67,7 +65,8 @@ pub(crate) fn chat(args: &ChatArgs) -> Result<(), Failure> {
         let mut talk = Conversation::open(&args.connect, &args.conversation, Use::Send).await?;
         let how = if talk.encryption.is_some() { ", encrypted" } else { "" };
         outln!("chatting as {}{how}; /help lists the commands, Ctrl-D exits", args.connect.user);
-        let mut events = talk.subscribe(Seq(talk.head.0.saturating_sub(CHAT_BACKLOG))).await?;
+        let after = talk.print_backlog().await?;
+        let mut events = talk.subscribe(after).await?;
         let mut lines = BufReader::new(tokio::io::stdin()).lines();
         // A script that reads the messages gets nothing else, and they stay unread.
         let is_watched = std::io::stdout().is_terminal();
