@@ -33,6 +33,9 @@ pub(crate) const TIMELINE_PAGE: usize = 50;
 pub(crate) const PAGE_EVENTS: u16 = 100;
 pub(crate) const PAGES_AT_ONCE: usize = 10;
 
+/// A page of events with fewer lines consists mostly of edits and reactions, so the timeline continues with pages of messages.
+pub(crate) const LINES_OF_A_PAGE_MIN: usize = 25;
+
 /// Messages of a timeline at first, and at most. Each state is copied into the app's language.
 pub(crate) const TIMELINE_SIZE: usize = 500;
 pub(crate) const TIMELINE_SIZE_MAX: usize = 5_000;
@@ -52,6 +55,9 @@ pub(crate) const CLOSED_LIST_REFRESH: Duration = Duration::from_secs(15);
 /// The inbox learns of an event after the sessions do, so the list is loaded once more this long after a change.
 pub(crate) const INBOX_LAG: Duration = Duration::from_secs(2);
 
+/// How long the list is loaded again and again while it lacks a message that a timeline has received.
+pub(crate) const INBOX_LAG_MAX: Duration = Duration::from_secs(60);
+
 /// Rows of the list of chats.
 pub(crate) const LIST_ROWS_MAX: usize = 5_000;
 
@@ -61,7 +67,7 @@ pub(crate) const INBOX_CHANGES_MAX: usize = 256;
 /// Characters of a message that a row of the list shows.
 pub(crate) const PREVIEW_CHARS: usize = 200;
 
-/// Events among which a row of the list looks for the newest message.
+/// Events among which a row of the list looks for the newest message. Edits and reactions count only in encrypted chats.
 pub(crate) const PREVIEW_EVENTS: u16 = 10;
 
 /// After this time, the names of senders are loaded again.

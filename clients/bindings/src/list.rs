@@ -5,7 +5,6 @@ use std::sync::{Arc, Weak};
 
 use futures_util::future::try_join_all;
 use serde::{Deserialize, Serialize};
-use throng_client::{Cursor, Error};
 use throng_wire::frame::{Freshness, SyncEntry};
 use throng_wire::{ChannelId, ChannelSettings, ContentState, EventKind, Seq};
 use tokio::sync::{Mutex, Notify, watch};
@@ -14,7 +13,8 @@ use tokio::time::{Instant, sleep_until};
 use crate::error::{Result, ThrongError, id};
 use crate::handle::Handle;
 use crate::limits::{
-    CLOSED_LIST_REFRESH, INBOX_LAG, LIST_REFRESH, LIST_ROWS_MAX, PAGES_AT_ONCE, PREVIEW_CHARS, PREVIEW_EVENTS,
+    CLOSED_LIST_REFRESH, INBOX_LAG, INBOX_LAG_MAX, LIST_REFRESH, LIST_ROWS_MAX, PAGES_AT_ONCE, PREVIEW_CHARS,
+    PREVIEW_EVENTS,
 };
 use crate::people::Person;
 use crate::runtime::{Task, lock};
@@ -32,7 +32,7 @@ pub struct ChatRow {
     /// The other user of a direct chat. In an encrypted chat, it is missing until the keys have confirmed who that is.
     pub peer: Option<Person>,
     pub is_encrypted: bool,
-    /// The beginning of the newest message. It may be empty if many other events have followed it, or if it cannot be read yet.
+    /// The beginning of the newest message. It may be empty if many notices have followed it, or if it cannot be read yet.
     pub preview: String,
     /// When the newest event was stored, in Unix milliseconds.
     pub time_ms: u64,
@@ -139,6 +139,8 @@ struct Item {
     name: Option<String>,
     peer: Option<String>,
     newest: Option<Event>,
+    /// The newest event that a chat shows, if `newest` is an edit, a reaction or a reply.
+    preview: Option<Event>,
     head: u64,
     unread: u64,
     mentions: u64,
@@ -214,6 +216,7 @@ impl Loader {
                 () = sleep_until(refresh_at.unwrap_or(earliest)), if refresh_at.is_some() => {
                     let began = Instant::now();
                     refresh_at = match self.load(None).await {
+                        true if self.lacks_arrivals() => Some(Instant::now() + INBOX_LAG),
                         true => Some(settled_at).filter(|at| began < *at),
                         false => Some(Instant::now()),
                     };
@@ -235,6 +238,17 @@ impl Loader {
                 }
             }
         }
+    }
+
+    /// Whether a timeline has received a message that the inbox did not have yet.
+    fn lacks_arrivals(&self) -> bool {
+        let mut arrivals = lock(&self.session.arrivals);
+        arrivals.retain(|_, (_, at)| at.elapsed() < INBOX_LAG_MAX);
+        let state = self.state.borrow();
+        arrivals.iter().any(|(channel, (seq, _))| {
+            let id = channel.to_string();
+            !state.rows.iter().chain(&state.requests).any(|row| row.id == id && row.head >= seq.0)
+        })
     }
 
     fn save(&mut self, change: impl FnOnce(&mut Vec<ChatRow>)) {
@@ -357,28 +371,18 @@ impl Loader {
 
     /// The number and the text of a chat's newest message. If other events follow it, that takes a request for each new head.
     async fn newest_message(&self, channel: ChannelId, item: &Item) -> Option<Preview> {
-        let mut events = item.events.iter().chain(&item.newest);
+        let mut events = item.preview.iter().chain(&item.events).chain(&item.newest);
         let is_message = |event: &&Event| event.kind == "message" && event.state.as_deref() != Some("erased");
         if let Some(message) = events.rfind(is_message) {
             return Some((Seq(message.seq), message.text.clone().unwrap_or_default()));
         }
-        let newest = item.newest.as_ref().filter(|_| item.events.is_empty()).map(|it| (it.seq, it.ts))?;
+        let newest = item.newest.as_ref().map(|it| (it.seq, it.ts))?;
         let head = Seq(newest.0);
         if let Some((_, known)) = lock(&self.previews).get(&channel).filter(|(of, _)| *of == newest) {
             return known.clone();
         }
-        let fetch = |after| {
-            self.session.client.fetch_current(
-                channel,
-                Cursor::after(Seq(after)),
-                PREVIEW_EVENTS,
-                Freshness::AtLeast(head),
-            )
-        };
-        let page = match fetch(head.0.saturating_sub(PREVIEW_EVENTS.into())).await {
-            Err(Error::Reset { floor, .. }) => fetch(floor.0.saturating_sub(1)).await.ok()?,
-            page => page.ok()?,
-        };
+        let page = self.session.client.newest_messages(channel, PREVIEW_EVENTS, Freshness::AtLeast(head));
+        let page = page.await.ok()?;
         let is_erased = |seq| page.changes.iter().any(|it| it.seq == seq && it.state == ContentState::Erased);
         let message = page.events.iter().rfind(|it| it.kind == EventKind::MESSAGE && !is_erased(it.seq));
         let preview = message

@@ -1,6 +1,7 @@
 //! Loads the newest messages of a chat, and keeps them up to date.
 
 mod message;
+mod older;
 mod readers;
 
 use std::collections::{BTreeMap, HashMap};
@@ -11,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use throng_client::encryption::{Decrypted, Unreadable};
 use throng_client::{Cursor, Error, Start, Subscription, SubscriptionEvent};
 use throng_wire::event::Membership;
-use throng_wire::frame::{Freshness, Mark, SyncEntry};
+use throng_wire::frame::{Mark, SyncEntry};
 use throng_wire::{ChannelId, Code, ContentState, Event, EventChange, EventKind, MemberNo, Seq, UserSeq};
 use tokio::sync::{Notify, watch};
 use tokio::time::{Instant, sleep_until, timeout};
@@ -20,8 +21,8 @@ pub use self::message::{FileInfo, Message, MessageKind, Reaction};
 pub use self::readers::{Access, ReaderChange};
 use crate::error::{Result, ThrongError};
 use crate::limits::{
-    INBOX_LAG, NAMES_LIFE, NAMES_WAIT, PAGE_EVENTS, PAGES_AT_ONCE, SAVE_AFTER, SENDERS_MAX, TIMELINE_PAGE,
-    TIMELINE_SIZE, TIMELINE_SIZE_MAX,
+    INBOX_LAG, NAMES_LIFE, NAMES_WAIT, PAGE_EVENTS, SAVE_AFTER, SENDERS_MAX, TIMELINE_PAGE, TIMELINE_SIZE,
+    TIMELINE_SIZE_MAX,
 };
 use crate::people::Person;
 use crate::runtime::{Task, lock};
@@ -213,6 +214,8 @@ struct Window {
     start: Seq,
     /// The event before the oldest one that the server has.
     floor: Seq,
+    /// The newest event that a page of messages may have left out.
+    skipped: Seq,
     mark: Mark,
     epoch: u64,
     own: Seq,
@@ -248,6 +251,7 @@ impl Window {
             named_at: Instant::now(),
             start: head,
             floor: Seq(0),
+            skipped: Seq(0),
             mark: Mark::default(),
             epoch,
             own: Seq(0),
@@ -340,53 +344,6 @@ impl Window {
         }
     }
 
-    async fn load_older(&mut self) -> Result<()> {
-        let wanted = self.lines.len() + TIMELINE_PAGE;
-        for _ in 0..PAGES_AT_ONCE {
-            if self.lines.len() >= wanted || self.start <= self.floor {
-                break;
-            }
-            let after = Seq(self.start.0.saturating_sub(PAGE_EVENTS.into())).max(self.floor);
-            self.load_between(after, self.start).await?;
-            self.start = after;
-        }
-        self.size = self
-            .size
-            .max(self.lines.len() + TIMELINE_SIZE)
-            .min(TIMELINE_SIZE_MAX + PAGES_AT_ONCE * PAGE_EVENTS as usize);
-        Ok(())
-    }
-
-    /// A page ends early if its events are long.
-    async fn load_between(&mut self, mut after: Seq, last: Seq) -> Result<()> {
-        while after < last {
-            let limit = (last.0 - after.0) as u16;
-            let page = self.session.client.fetch_current(
-                self.channel,
-                Cursor::after(after),
-                limit,
-                Freshness::AtLeast(last),
-            );
-            let page = match page.await {
-                Err(Error::Reset { floor, .. }) if floor > after.next() => {
-                    self.floor = Seq(floor.0 - 1);
-                    after = self.floor;
-                    continue;
-                }
-                page => page?,
-            };
-            after = page.events.last().map_or(last, |event| event.seq.max(after.next()));
-            let mut messages = page.messages;
-            for event in page.events {
-                messages += u64::from(event.counts_as_message());
-                self.passed(&event, messages);
-                let change = page.changes.iter().find(|change| change.seq == event.seq);
-                self.add(event, change, page.head).await?;
-            }
-        }
-        Ok(())
-    }
-
     fn passed(&mut self, event: &Event, messages: u64) {
         if event.seq > self.mark.seq {
             self.mark = Mark { seq: event.seq, messages };
@@ -412,6 +369,9 @@ impl Window {
             None => {}
         }
         self.passed(&event, messages);
+        if event.counts_as_message() {
+            lock(&self.session.arrivals).insert(self.channel, (event.seq, Instant::now()));
+        }
         Ok(())
     }
 

@@ -3,6 +3,7 @@
 mod login;
 mod marks;
 
+use std::collections::HashMap;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 
@@ -63,6 +64,8 @@ pub(crate) struct Session {
     pub(crate) occasions: watch::Sender<()>,
     /// A changed row of the inbox, or `None` if some chat has new events.
     pub(crate) inbox: broadcast::Sender<Option<SyncEntry>>,
+    /// The newest message that each timeline has received lately, and when. The inbox does not report when it has them too.
+    pub(crate) arrivals: Mutex<HashMap<ChannelId, (Seq, tokio::time::Instant)>>,
     pub(crate) is_in_background: AtomicBool,
     /// The same as in the folder.
     pub(crate) marks: watch::Sender<Marks>,
@@ -118,6 +121,7 @@ impl Session {
             status: watch::Sender::new(Status::Connecting),
             occasions: watch::Sender::new(()),
             inbox: broadcast::Sender::new(INBOX_CHANGES_MAX),
+            arrivals: Mutex::default(),
             is_in_background: AtomicBool::new(false),
             marks: watch::Sender::new(marks),
             storing_marks: Default::default(),
