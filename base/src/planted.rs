@@ -107,11 +107,17 @@ pub enum Bug {
     KeptPageHasErasedText,
     /// An object leaves the memory before its batch is reported as written.
     EvictedBeforeWrite,
+    /// A LAGGED for the inbox replaces those for dropped deliveries, although the inbox lacks their events.
+    HeadsLeftToInbox,
+    /// A suspect ignores a leader whose heartbeats name entries that it has lost, and so never asks that leader.
+    SuspectIgnoresLeader,
+    /// A node refuses the nodes that joined after its own list of members was written.
+    NewerNodesRefused,
 }
 
 impl Bug {
     /// All bugs.
-    pub const ALL: [Self; 49] = [
+    pub const ALL: [Self; 52] = [
         Self::NoFsync,
         Self::AckBeforeQuorum,
         Self::HardStateAfterSend,
@@ -161,6 +167,9 @@ impl Bug {
         Self::StaleLoadAccepted,
         Self::KeptPageHasErasedText,
         Self::EvictedBeforeWrite,
+        Self::HeadsLeftToInbox,
+        Self::SuspectIgnoresLeader,
+        Self::NewerNodesRefused,
     ];
 }
 

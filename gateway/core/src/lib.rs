@@ -45,6 +45,7 @@ mod config;
 mod gateway;
 mod hub;
 pub mod limits;
+mod owed;
 mod proxies;
 mod routes;
 mod session;

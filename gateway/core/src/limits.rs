@@ -45,9 +45,12 @@ pub const PARTIAL_TOTAL_DEFAULT: usize = 64 << 20;
 /// half-sent heads cannot close an authenticated session. A client whose head arrives in one piece does not count.
 pub const STRANGERS_PARTIAL_TOTAL_DEFAULT: usize = 16 << 20;
 
-/// Maximum number of channels for which a session gets separate LAGGED frames after drops. Above it, one LAGGED covers
-/// all.
-pub const OWED_CHANNELS_MAX: usize = 16;
+/// Hints about channels that wait for room in a session's queue. Above it, one LAGGED for the inbox replaces further ones.
+pub const OWED_HINTS_MAX: usize = 16;
+
+/// Channels for which a session can be owed a LAGGED, at 24 bytes each. Only a client that replaces all its
+/// subscriptions without ever catching up exceeds it, and is closed as a slow consumer.
+pub const OWED_CHANNELS_MAX: usize = 2 * SUBSCRIPTIONS_PER_SESSION;
 
 /// Maximum number of unanswered requests per session.
 pub const PENDING_PER_SESSION: u16 = 64;

@@ -1,13 +1,14 @@
-//! The queue of one session: bytes waiting to be sent, and the LAGGED frames it is owed for dropped deliveries.
+//! The queue of one session: bytes waiting to be sent, and the LAGGED frames that it is owed.
 
 use std::collections::VecDeque;
 
 use bytes::Bytes;
 use throng_wire::frame::ErrorScope;
 use throng_wire::link::Op;
-use throng_wire::{ChannelId, Frame, RequestId, Seq};
+use throng_wire::{Frame, RequestId};
 
-use crate::limits::{OVERTAKING_MAX, OWED_CHANNELS_MAX};
+use crate::limits::OVERTAKING_MAX;
+use crate::owed::Owed;
 use crate::stamp::Stamp;
 
 /// Frames in the order in which they are sent. A session has a queue only while something is queued or owed.
@@ -28,7 +29,7 @@ pub(crate) struct SessionQueue {
     bytes: usize,
     /// Bytes of the first segment that have been sent.
     front_sent: usize,
-    owed: Owed,
+    pub(crate) owed: Owed,
     /// Requests waiting until there is space for their large answers. Invariant: together with those in flight, at most
     /// the limit on unanswered requests.
     parked: VecDeque<(RequestId, Op)>,
@@ -73,18 +74,6 @@ struct Segment {
 /// Memory used by a queued frame in addition to its bytes: its segment, in a queue that grows by a quarter at a time,
 /// and the reference count of the shared bytes.
 const SEGMENT_COST: usize = size_of::<Segment>() * 5 / 4 + 24;
-
-/// Channel heads that the session must be sent because deliveries were dropped (contract C4).
-#[derive(Debug, Default)]
-pub(crate) enum Owed {
-    /// No delivery was dropped.
-    #[default]
-    Nothing,
-    /// One LAGGED for each of these channels, at most [`OWED_CHANNELS_MAX`].
-    Channels(Vec<(ChannelId, Seq)>),
-    /// One LAGGED for all channels, because too many are affected.
-    All,
-}
 
 impl SessionQueue {
     pub(crate) fn bytes(&self) -> usize {
@@ -167,37 +156,8 @@ impl SessionQueue {
         self.segments.truncate(usize::from(self.front_sent > 0));
         self.count_deliveries(self.deliveries.min(self.segments.len()));
         self.bytes = self.segments.front().map_or(0, |front| front.bytes.len() - self.front_sent);
-        self.owed = Owed::Nothing;
+        self.owed = Owed::default();
         before - self.bytes
-    }
-
-    /// Records that a delivery up to `head` was dropped.
-    pub(crate) fn owe(&mut self, channel: ChannelId, head: Seq) {
-        self.owed.add(channel, head);
-    }
-
-    /// Records that a change of the inbox was dropped.
-    pub(crate) fn owe_all(&mut self) {
-        self.owed = Owed::All;
-    }
-
-    /// Returns whether the session is owed any LAGGED.
-    pub(crate) fn owes(&self) -> bool {
-        !matches!(self.owed, Owed::Nothing)
-    }
-
-    /// Returns whether deliveries of this channel have to wait for a LAGGED.
-    pub(crate) fn owes_for(&self, channel: &ChannelId) -> bool {
-        match &self.owed {
-            Owed::Nothing => false,
-            Owed::Channels(heads) => heads.iter().any(|(owed, _)| owed == channel),
-            Owed::All => true,
-        }
-    }
-
-    /// Takes what is owed, in order to send it.
-    pub(crate) fn take_owed(&mut self) -> Owed {
-        core::mem::take(&mut self.owed)
     }
 
     /// Holds a request back until there is space for its answer.
@@ -214,21 +174,7 @@ impl SessionQueue {
     }
 
     pub(crate) fn is_empty(&self) -> bool {
-        self.segments.is_empty() && !self.owes() && self.parked.is_empty()
-    }
-}
-
-impl Owed {
-    fn add(&mut self, channel: ChannelId, head: Seq) {
-        match self {
-            Self::Nothing => *self = Self::Channels(vec![(channel, head)]),
-            Self::Channels(heads) => match heads.iter().position(|(owed, _)| *owed == channel) {
-                Some(at) => heads[at].1 = heads[at].1.max(head),
-                None if heads.len() < OWED_CHANNELS_MAX => heads.push((channel, head)),
-                None => *self = Self::All,
-            },
-            Self::All => {}
-        }
+        self.segments.is_empty() && self.owed.is_empty() && self.parked.is_empty()
     }
 }
 
@@ -298,23 +244,5 @@ mod tests {
         }
         assert_eq!(text(&queue).find('D'), Some(OVERTAKING_MAX));
         assert_eq!(queue.bytes(), 1 + 2 * OVERTAKING_MAX);
-    }
-
-    #[test]
-    fn debts_merge_by_channel_and_collapse_above_the_limit() {
-        let mut queue = SessionQueue::default();
-        for n in 0..OWED_CHANNELS_MAX as u8 {
-            queue.owe(ChannelId([n; 16]), Seq(5));
-        }
-        queue.owe(ChannelId([0; 16]), Seq(9));
-        queue.owe(ChannelId([0; 16]), Seq(7));
-        assert!(!queue.owes_for(&ChannelId([99; 16])));
-        let Owed::Channels(heads) = queue.take_owed() else { panic!("below the limit") };
-        assert_eq!((heads.len(), heads[0].1), (OWED_CHANNELS_MAX, Seq(9)));
-        for n in 0..=OWED_CHANNELS_MAX as u8 {
-            queue.owe(ChannelId([n; 16]), Seq(5));
-        }
-        assert!(matches!(queue.take_owed(), Owed::All));
-        assert!(queue.is_empty());
     }
 }

@@ -153,7 +153,8 @@ impl Gateway {
             }
             return;
         }
-        self.lag(now, key, channel, head);
+        self.send_owed_digest(now, key, channel); // it has older events (SPEC W-DIG-2)
+        self.owe(now, key, |owed| owed.add_hint(channel, head));
     }
 
     /// Tells the session that its user has read a channel, on this or another device.
@@ -162,7 +163,7 @@ impl Gateway {
         session.registration.learn(entry.user_seq);
         if session.footprint() > self.config.queue_bytes / 2 {
             // The mark has moved the channel, so SYNC lists it.
-            return session.queue.get_or_insert_default().owe_all();
+            return session.queue.get_or_insert_default().owed.add_inbox();
         }
         self.push_unreserved(now, key, &Frame::ReadUpdate(ReadUpdate { entry: *entry }));
     }

@@ -13,9 +13,10 @@ use throng_wire::{ChannelId, Code, Frame, Seq};
 
 use crate::gateway::Gateway;
 use crate::gateway::encode::Encoded;
-use crate::limits::QUEUE_SLACK;
+use crate::limits::{OWED_CHANNELS_MAX, QUEUE_SLACK};
+use crate::owed::{Debt, Owed};
 use crate::session::FLAG_DIRTY;
-use crate::session_queue::{Lane, Owed};
+use crate::session_queue::Lane;
 
 /// Returns what to queue for a session in place of the deliveries of a channel.
 #[cfg(feature = "faults")]
@@ -38,15 +39,15 @@ impl Gateway {
         let Some(record) = self.sessions.get_mut(session) else { return };
         let Some(queue) = &mut record.queue else { return };
         queue.advance(written);
-        let has_room = queue.footprint() <= self.config.queue_bytes / 2;
-        let owes = queue.owes();
+        let owed_channels = queue.owed.channels();
         if queue.is_empty() {
             record.queue = None; // an idle session has no queue
         }
         self.queued -= written;
-        if owes && has_room {
-            self.pay(now, session);
+        if owed_channels > OWED_CHANNELS_MAX {
+            return self.close(now, session, Code::SLOW_CONSUMER);
         }
+        self.pay(now, session);
         self.unpark(now, session);
     }
 
@@ -126,8 +127,8 @@ impl Gateway {
         let loop_is_full = self.queued + len > self.config.queued_total;
         let is_full = held > 0 && (loop_is_full || held + len > self.config.queue_bytes);
         // An owed LAGGED has to go first, or the client would see the channel's head move backwards.
-        if is_full || session.queue.as_ref().is_some_and(|queue| queue.owes_for(&channel)) {
-            session.queue.get_or_insert_default().owe(channel, seq);
+        if is_full || session.queue.as_ref().is_some_and(|queue| queue.owed.has_head(&channel)) {
+            session.queue.get_or_insert_default().owed.add_head(channel, seq);
             self.counters.deliveries_dropped += frame.frames();
             return;
         }
@@ -147,15 +148,17 @@ impl Gateway {
         self.tamper = Some(tamper);
     }
 
-    /// Sends LAGGED with a channel's new head, now or as soon as there is space.
+    /// Announces events of a subscribed channel, now or as soon as there is space.
     pub(crate) fn lag(&mut self, now: Instant, key: Key, channel: ChannelId, head: Seq) {
         self.send_owed_digest(now, key, channel); // it has older events (SPEC W-DIG-2)
+        self.owe(now, key, |owed| owed.add_head(channel, head));
+    }
+
+    /// Adds to the debts of a session, and pays them if there is space.
+    pub(crate) fn owe(&mut self, now: Instant, key: Key, add: impl FnOnce(&mut Owed)) {
         let Some(session) = self.sessions.get_mut(key).filter(|session| session.is_open()) else { return };
-        let has_room = session.footprint() <= self.config.queue_bytes / 2;
-        session.queue.get_or_insert_default().owe(channel, head);
-        if has_room {
-            self.pay(now, key);
-        }
+        add(&mut session.queue.get_or_insert_default().owed);
+        self.pay(now, key);
     }
 
     /// Sends a LAGGED that makes the client sync its inbox.
@@ -166,19 +169,25 @@ impl Gateway {
         self.push_unreserved(now, key, &Frame::Lagged(lagged));
     }
 
-    /// Sends the LAGGED frames that are owed.
+    /// Sends the LAGGED frames that are owed, once half of the queue is free. With less room, their heads would soon be out
+    /// of date.
     fn pay(&mut self, now: Instant, key: Key) {
-        let Some(session) = self.sessions.get_mut(key) else { return };
-        let Some(queue) = &mut session.queue else { return };
-        match queue.take_owed() {
-            Owed::Nothing => {}
-            Owed::Channels(heads) => {
-                for (channel, head) in heads {
+        let mut room = self.config.queue_bytes / 2;
+        while let Some(debt) = self.next_debt(key, room) {
+            room = self.config.queue_bytes;
+            match debt {
+                Debt::Head(channel, head) => {
                     self.counters.lagged += 1;
                     self.push_unreserved(now, key, &Frame::Lagged(Lagged::Channel { channel, head }));
                 }
+                Debt::Inbox => self.lag_all(now, key),
             }
-            Owed::All => self.lag_all(now, key),
         }
+    }
+
+    /// Takes a debt of a session whose queue holds at most `room` bytes.
+    fn next_debt(&mut self, key: Key, room: usize) -> Option<Debt> {
+        let queue = self.sessions.get_mut(key)?.queue.as_mut()?;
+        (queue.footprint() <= room).then(|| queue.owed.pop()).flatten()
     }
 }

@@ -1,15 +1,16 @@
 //! Slow readers: their queues are bounded, they get LAGGED, and in the end they are closed. Other sessions do not wait.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use throng_base::Rng;
 use throng_gateway_core::{GatewayConfig, SessionKey, Transport};
 use throng_wire::frame::{Fetch, Frame, Freshness, Op, Page, Ping};
-use throng_wire::link::Answer;
-use throng_wire::{Attributes, Code, Epoch, Event, EventKind, MemberNo, RequestId, Seq, ServerTs};
+use throng_wire::link::{Answer, SessionRef, ToGateway};
+use throng_wire::{Attributes, Code, Epoch, Event, EventKind, MemberNo, RequestId, Seq, ServerTs, UserSeq};
 use throng_ws::Opcode;
 
-use crate::harness::{SHARDS, UPGRADE, World, channel, masked, publish, read};
+use crate::harness::{NODE, SHARDS, UPGRADE, World, channel, masked, publish, read};
 
 fn scene(config: GatewayConfig) -> (World, SessionKey, SessionKey) {
     let mut world = World::with(GatewayConfig { shards: SHARDS, ..config });
@@ -66,40 +67,54 @@ fn lagged_comes_before_the_next_delivery_of_its_channel() {
     assert_eq!(heads, ["DELIVER 1.1", "DELIVER 1.2", "LAGGED 1.5"]);
 }
 
-#[test]
-fn above_sixteen_channels_a_single_lagged_covers_all() {
-    let mut world = World::new();
-    for n in 1..=17 {
-        world.router.add(n, &["slow"]);
-    }
+/// A session that is subscribed to `count` channels and does not read, and whose queue is full.
+fn stuck_in(count: u8) -> (World, SessionKey) {
+    let mut world = World::with(GatewayConfig { shards: SHARDS, queue_bytes: 4_096, ..Default::default() });
+    (1..=count).for_each(|n| world.router.add(n, &["slow"]));
     let slow = world.login("slow");
-    for n in 1..=17 {
+    for n in 1..=count {
         world.subscribe(slow, u64::from(n), n);
-    }
-    world.received(slow);
-    let session = throng_wire::link::SessionRef(slow.to_u64());
-    let hint = throng_wire::link::ToGateway::Hint {
-        session,
-        channel: channel(99),
-        head: Seq(1),
-        user_seq: throng_wire::UserSeq(123),
-    };
-    for (channels, expected) in [(16, 16), (17, 1)] {
-        world.stuck.insert(slow);
-        world.event(1, &"x".repeat(65_000));
-        for n in (1..=channels).rev() {
-            world.event(n, &"y".repeat(2_000));
-        }
-        world.unstick(slow);
-        let lagged: Vec<String> =
-            world.received(slow).into_iter().filter(|frame| frame.starts_with("LAGGED")).collect();
-        assert_eq!(lagged.len(), expected, "{lagged:?}");
-        if channels == 17 {
-            assert_eq!(lagged, ["LAGGED all 123"]);
-        }
-        world.router_says(crate::harness::NODE, hint.clone());
         world.received(slow);
     }
+    world.stuck.insert(slow);
+    world.event(1, &"x".repeat(4_000));
+    (world, slow)
+}
+
+fn lagged(world: &mut World, slow: SessionKey) -> BTreeSet<String> {
+    world.unstick(slow);
+    world.received(slow).into_iter().filter(|frame| frame.starts_with("LAGGED")).collect()
+}
+
+#[test]
+fn every_channel_with_a_dropped_delivery_is_named_however_many_there_are() {
+    // SPEC W-LAG-1. The LAGGED frames alone would fill this queue several times.
+    let (mut world, slow) = stuck_in(200);
+    (2..=200).for_each(|n| world.event(n, "dropped"));
+    assert_eq!(lagged(&mut world, slow), (2..=200).map(|n| format!("LAGGED {n}.1")).collect());
+    assert_eq!(world.gateway.queued_bytes(), 0);
+}
+
+#[test]
+fn a_read_mark_does_not_replace_the_heads_that_are_owed() {
+    let (mut world, slow) = stuck_in(2);
+    let other = world.login("slow");
+    world.event(2, "dropped");
+    world.send(other, read(1, 1));
+    let inbox = format!("LAGGED all {}", world.router.user_seq);
+    assert_eq!(lagged(&mut world, slow), [inbox, "LAGGED 2.1".into()].into());
+}
+
+#[test]
+fn above_sixteen_hints_one_lagged_for_the_inbox_replaces_the_others() {
+    let (mut world, slow) = stuck_in(1);
+    for n in 101..=150 {
+        let session = SessionRef(slow.to_u64());
+        let user_seq = UserSeq(u64::from(n));
+        world.router_says(NODE, ToGateway::Hint { session, channel: channel(n), head: Seq(1), user_seq });
+    }
+    let hints = (101..=116).map(|n| format!("LAGGED {n}.1"));
+    assert_eq!(lagged(&mut world, slow), hints.chain(["LAGGED all 150".into()]).collect());
 }
 
 #[test]
