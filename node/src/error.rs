@@ -15,6 +15,9 @@ pub(crate) enum Failure {
     /// The node answers but is not ready for clients, or the cluster has not settled (exit 3).
     #[error("{0}")]
     NotReady(String),
+    /// The node has to start again, and does so by itself (exit 1 if it cannot).
+    #[error("{0}")]
+    Restart(String),
 }
 
 impl Failure {
@@ -27,7 +30,7 @@ impl Failure {
     pub(crate) fn exit_code(&self) -> u8 {
         match self {
             Self::Config(_) => 2,
-            Self::Runtime(_) => 1,
+            Self::Runtime(_) | Self::Restart(_) => 1,
             Self::NotReady(_) => 3,
         }
     }

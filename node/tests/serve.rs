@@ -9,6 +9,7 @@ mod channels;
 mod clocks;
 mod discovery;
 mod drain;
+mod emptied;
 mod encryption;
 mod files;
 mod http;

@@ -2,6 +2,7 @@
 
 use throng_router_core::Fatal;
 use throng_storage::SubmitError;
+use throng_wire::NodeId;
 
 /// The reason why a node cannot continue.
 #[derive(Debug, thiserror::Error)]
@@ -24,6 +25,9 @@ pub enum RouterError {
     /// Another router loop is broken, so its shards are not served.
     #[error("a router loop of this node stopped accepting messages")]
     LoopStuck,
+    /// This node has no data, and took its cluster for a new one. It has to be formatted again, as a member.
+    #[error("node {0} shows that this cluster exists already and was restored from a backup")]
+    Restored(NodeId),
     /// The poller is broken.
     #[error("router loop: epoll: {0}")]
     Poller(std::io::Error),

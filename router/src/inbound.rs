@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use throng_base::{Instant, Key, Slab};
-use throng_router_core::PeerMessage;
 use throng_router_core::loops::{LoopId, Loops};
 use throng_router_core::meta::{MetaCommand, read_entry};
+use throng_router_core::{Admission, Membership, PeerMessage};
 use throng_runtime::tls::{PeerKind, PeerName, PeerTls};
 use throng_runtime::{Accepted, FrameLink, LinkError, Poller, Stream, accept, wall_clock};
 use throng_wire::link::{GatewayId, ToGateway, ToRouter};
@@ -16,7 +16,7 @@ use throng_wire::peer::{PeerFrame, PeerHello, PeerRefused, PeerRole, RouterMessa
 use throng_wire::{Code, NodeId};
 
 use crate::limits::{HELLO_TIMEOUT, INBOUND_MAX, INBOUND_SILENCE_MAX, LINK_LIMITS, UNIDENTIFIED_MAX};
-use crate::membership::Membership;
+use crate::membership;
 use crate::refusals::Refusals;
 
 enum Identity {
@@ -59,6 +59,8 @@ pub(crate) enum Arrived {
     GatewayDown(GatewayId, Key),
     /// A request to join: the ticket and the command, which was checked against the node's certificate.
     Join(Key, u64, MetaCommand),
+    /// A node of this cluster that is in another history epoch.
+    OtherEpoch(NodeId),
 }
 
 /// A connection on its way to its loop, with the frames that followed its hello.
@@ -73,6 +75,10 @@ pub(crate) struct Inbound {
     /// Our credentials. Without them, links are not encrypted.
     tls: Option<PeerTls>,
     members: Membership,
+    /// See [`Membership::admit`]. The loop sets it before a connection is read.
+    pub(crate) is_registry_current: bool,
+    /// Whether this node was formatted as a founder, and has had no entry or registry since. Its epoch is then only a guess.
+    pub(crate) is_blank: bool,
     refusals: Refusals,
     /// Number of messages whose types only newer programs know.
     unknown: u64,
@@ -91,12 +97,30 @@ impl Inbound {
     ) -> Self {
         let refusals = Refusals::default();
         let connections = Slab::new(INBOUND_MAX);
-        Self { listener, loops, hello, tls, members, refusals, unknown: 0, connections, is_behind: false }
+        Self {
+            listener,
+            loops,
+            hello,
+            tls,
+            members,
+            is_registry_current: false,
+            is_blank: false,
+            refusals,
+            unknown: 0,
+            connections,
+            is_behind: false,
+        }
     }
 
     /// Updates the membership. Closes links of nodes that have left the cluster, and those of their gateways.
-    pub(crate) fn set_members(&mut self, members: Membership, arrived: &mut Vec<Arrived>) {
-        self.members = members;
+    pub(crate) fn set_members(
+        &mut self,
+        nodes: impl Iterator<Item = NodeId>,
+        last: NodeId,
+        arrived: &mut Vec<Arrived>,
+    ) {
+        self.members.handle_registry(nodes, last);
+        self.is_blank = false;
         let has_left = |c: &Connection| {
             let role = match c.identity {
                 Identity::Unknown { .. } => return false, // checked when the hello arrives
@@ -104,7 +128,8 @@ impl Inbound {
                 Identity::Gateway(gateway) => PeerRole::Gateway(gateway),
                 Identity::Joining => PeerRole::Node(NodeId(0)),
             };
-            self.members.refusal(c.link.peer_name(), role).is_some()
+            let node = membership::node_of(c.link.peer_name(), role);
+            node.is_some_and(|node| self.members.admission(node) == Admission::Departed)
         };
         let left = self.connections.iter().filter(|(_, c)| has_left(c)).map(|(key, _)| key);
         for key in left.collect::<Vec<_>>() {
@@ -388,11 +413,21 @@ impl Inbound {
     ) -> bool {
         let Some(connection) = self.connections.get_mut(key) else { return false };
         let name = connection.link.peer_name();
+        if let PeerRole::Node(node) = hello.role
+            && self.is_blank
+            && hello.cluster == self.hello.cluster
+            && hello.epoch != self.hello.epoch
+            && name.is_none_or(|name| impostor(name, &self.hello, hello.role).is_none())
+        {
+            // A refusal would keep that node from dialling again for several seconds.
+            arrived.push(Arrived::OtherEpoch(node));
+            return false;
+        }
         let conflict = |reason| PeerRefused { code: Code::CONFLICT, reason };
         let refused = refusal(&self.hello, hello)
             .or_else(|| name.and_then(|name| impostor(name, &self.hello, hello.role)))
             .map(conflict)
-            .or_else(|| self.members.refusal(name, hello.role));
+            .or_else(|| membership::admit(&mut self.members, self.is_registry_current, name, hello.role));
         if let Some(refused) = refused {
             self.refusals.add(now, connection.address, refused.reason.clone());
             let refused = PeerFrame::Refused(refused);
@@ -554,7 +589,7 @@ mod tests {
     fn messages_of_newer_gateways_do_not_end_the_link() {
         const LISTENER: u64 = u64::MAX;
         let own = NodeId(1);
-        let members = Membership::new(own, [].into_iter(), own);
+        let members = Membership::new([own]);
         let any_port = ([127, 0, 0, 1], 0).into();
         let listener = listen(any_port, ListenOptions::default()).expect("a port");
         let mut poller = Poller::new().expect("a poller");

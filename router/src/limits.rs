@@ -94,6 +94,10 @@ pub const PAUSE_MIN: Duration = Duration::from_millis(20);
 /// A loop logs its long pauses at most this often.
 pub const PAUSE_LOG_EVERY: Duration = Duration::from_secs(10);
 
+/// A loop logs the replicas that have not counted for this long, and the snapshots that failed meanwhile. Without a fault, a
+/// suspect is cleared within a second.
+pub const STALL_LOG_EVERY: Duration = Duration::from_secs(10);
+
 /// If a disk stays late for this long after the limit of the Raft groups (2 s), the process ends.
 pub const STALL_MAX: Duration = Duration::from_secs(10);
 

@@ -60,12 +60,18 @@ impl Peers {
     }
 
     /// Takes over the list of nodes from the registry: dials new nodes and closes links to nodes that are gone. An
-    /// established link is kept even if the registered address has changed. Returns the nodes whose links were closed.
-    pub(crate) fn set_nodes(&mut self, now: Instant, nodes: &BTreeMap<NodeId, SocketAddr>) -> Vec<NodeId> {
+    /// established link is kept even if the registered address has changed. So are the links of nodes with a
+    /// number above `last`, which are newer than the list. Returns the nodes whose links were closed.
+    pub(crate) fn set_nodes(
+        &mut self,
+        now: Instant,
+        nodes: &BTreeMap<NodeId, SocketAddr>,
+        last: NodeId,
+    ) -> Vec<NodeId> {
         for (&node, &address) in nodes {
             self.find_or_add(now, node, Route::with_seeds(self.seeds.clone())).register(now, address);
         }
-        let gone = self.links.extract_if(.., |node, _| !nodes.contains_key(node));
+        let gone = self.links.extract_if(..=last, |node, _| !nodes.contains_key(node));
         gone.filter(|(_, link)| link.is_up()).map(|(node, _)| node).collect()
     }
 
@@ -91,11 +97,9 @@ impl Peers {
         }
     }
 
-    /// Handles a connection from a node that also reported its listening address: dials it there immediately.
+    /// Handles an admitted connection from a node that also reported its listening address: dials it there immediately.
     pub(crate) fn announce(&mut self, now: Instant, node: NodeId, address: Option<SocketAddr>) {
-        if let Some(link) = self.links.get_mut(&node) {
-            link.announce(now, address);
-        }
+        self.find_or_add(now, node, Route::with_seeds(self.seeds.clone())).announce(now, address);
     }
 
     pub(crate) fn exclude_pause(&mut self, pause: Duration) {

@@ -5,7 +5,7 @@
 //! optimisation, and not in the program.
 
 use throng_base::Instant;
-use throng_router_core::{Applied, Fatal, Recovered, Router, RouterConfig, recover};
+use throng_router_core::{Applied, Fatal, Origin, Recovered, Router, RouterConfig, recover};
 use throng_runtime::unix_millis;
 use throng_storage::{Opened, RocksState};
 use throng_storage_core::entry::Record;
@@ -17,9 +17,13 @@ use throng_storage_core::groups::RaftGroups;
 /// The state or the log cannot be read.
 pub fn read_groups(Opened { format, state, log, .. }: &Opened) -> Result<Recovered, Fatal> {
     let reader = log.reader();
-    let is_founder = format.founders.contains(&format.node);
+    let origin = match format.founders.contains(&format.node) {
+        true => Origin::Founder,
+        false if format.has_lost_disk => Origin::Returned,
+        false => Origin::Newcomer,
+    };
     let log = |shard, at: Applied| reader.recovered_group(shard, at.index, at.term);
-    recover(state, format.shards, is_founder, |shard| reader.mark(shard), log)
+    recover(state, format.shards, origin, |shard| reader.mark(shard), log)
 }
 
 /// The machine of one loop, until [`Driver::new`](crate::Driver::new) takes it.

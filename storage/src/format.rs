@@ -14,7 +14,7 @@
 //! ```
 //!
 //! The first line is parsed before everything else, so that an older program can report the newer version. The last
-//! line is the checksum of all bytes before it.
+//! line is the checksum of all bytes before it. A node that has lost a disk has the line `returned` before it.
 
 use std::path::Path;
 use std::{fs, io};
@@ -31,6 +31,7 @@ pub(crate) const FORMAT: &str = "FORMAT";
 pub(crate) const FORMATTING: &str = "FORMAT.tmp";
 
 const TITLE: &str = "throng data ";
+const RETURNED: &str = "returned";
 /// The maximum accepted size. The file usually has about 170 bytes.
 const BYTES_MAX: u64 = 4096;
 
@@ -44,6 +45,8 @@ pub struct Format {
     /// The nodes that the cluster was formatted with, which are the first voters of every group. A node that joined
     /// later is not in this list.
     pub founders: Vec<NodeId>,
+    /// Whether the node was a member of the cluster before this directory was formatted.
+    pub has_lost_disk: bool,
     /// The cluster's number of shards.
     pub shards: u32,
     /// The history epoch. It starts at 1, and each restore draws a new one.
@@ -80,7 +83,7 @@ impl Format {
     /// The file's contents.
     pub(crate) fn text(&self) -> String {
         let body = format!(
-            "{TITLE}{}\ncluster {}\nnode {}\nfounders {}\nshards {}\nepoch {}\nlog {:016x}\ncreated_ms {}\n",
+            "{TITLE}{}\ncluster {}\nnode {}\nfounders {}\nshards {}\nepoch {}\nlog {:016x}\ncreated_ms {}\n{}",
             self.version,
             ClusterId(self.cluster),
             self.node,
@@ -88,7 +91,8 @@ impl Format {
             self.shards,
             self.epoch,
             self.log.0,
-            self.created_ms
+            self.created_ms,
+            if self.has_lost_disk { format!("{RETURNED}\n") } else { String::new() }
         );
         let crc = crc32c::crc32c(body.as_bytes());
         format!("{body}crc32c {crc:08x}\n")
@@ -118,6 +122,7 @@ impl Format {
                 .split(',')
                 .map(|number| number.parse().map(NodeId).map_err(|_| bad("founders")))
                 .collect::<Result<_, _>>()?,
+            has_lost_disk: text.lines().any(|line| line == RETURNED),
             shards: field("shards")?.parse().map_err(|_| bad("shards"))?,
             epoch: Epoch(field("epoch")?.parse().map_err(|_| bad("epoch"))?),
             log: LogId(u64::from_str_radix(field("log")?, 16).map_err(|_| bad("log"))?),

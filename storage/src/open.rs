@@ -39,6 +39,8 @@ pub struct OpenOptions {
     pub node: NodeId,
     /// The founding nodes, used for formatting. The default is only this node.
     pub founders: Vec<NodeId>,
+    /// Whether the node is a member of the cluster already, used for formatting.
+    pub has_lost_disk: bool,
     /// The cluster's number of shards.
     pub shards: u32,
     /// Whether to format the directory if it is missing or empty.
@@ -61,6 +63,7 @@ impl OpenOptions {
             cluster,
             node,
             founders: vec![node],
+            has_lost_disk: false,
             shards,
             create: true,
             epoch: Epoch(1),
@@ -81,6 +84,16 @@ pub struct Opened {
     pub log: Log,
     /// The directory's lock. The log, the state and their threads hold it too.
     pub lock: Arc<DataLock>,
+}
+
+impl Opened {
+    /// Closes the directory and lets the next [`open`] format it again. The caller has checked that it has no data.
+    ///
+    /// # Errors
+    /// The FORMAT file cannot be renamed.
+    pub fn discard(self, dir: &Path) -> Result<(), OpenError> {
+        rename_synced(&dir.join(FORMAT), &dir.join(FORMATTING)).doing("discard", dir)
+    }
 }
 
 /// Locks, checks and recovers a data directory, or formats an empty one. It converts an older data format.
@@ -180,11 +193,9 @@ fn is_nothing(name: &str, options: &OpenOptions) -> bool {
     name == LOCK || name == "lost+found" || options.foreign.iter().any(|foreign| foreign == name)
 }
 
-/// Whether a directory with these names is empty, or has only the remains of an interrupted formatting.
+/// Whether a directory with these names is empty, or its formatting has begun.
 fn is_formattable(names: &[String], options: &OpenOptions) -> bool {
-    let is_interrupted = names.iter().any(|name| name == FORMATTING);
-    let is_remainder = |name: &str| is_interrupted && [FORMATTING, LOG_DIR, STATE_DIR].contains(&name);
-    names.iter().all(|name| is_nothing(name, options) || is_remainder(name))
+    names.iter().any(|name| name == FORMATTING) || names.iter().all(|name| is_nothing(name, options))
 }
 
 fn check_owner(dir: &Path, format: &Format, options: &OpenOptions) -> Result<(), OpenError> {
@@ -215,6 +226,7 @@ fn format(dir: &Path, options: &OpenOptions) -> Result<Format, OpenError> {
         cluster: options.cluster,
         node: options.node,
         founders: options.founders.clone(),
+        has_lost_disk: options.has_lost_disk,
         shards: options.shards,
         epoch: options.epoch,
         log: draw_log_id()?,

@@ -8,8 +8,10 @@
 
 use std::future::pending;
 use std::net::SocketAddr;
+use std::os::unix::process::CommandExt;
 use std::path::Path;
 use std::pin::pin;
+use std::process::Command;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -43,13 +45,14 @@ use self::roles::{acme, claim, discovery, gateways, unused_accounts};
 use self::start::clock::ClockWatch;
 use self::start::facts::ClusterFacts;
 use self::start::links::Remote;
-use self::start::{issuers, join, links, logging, peer_tls};
+use self::start::{former, issuers, join, links, logging, peer_tls};
 use crate::cli::ServeArgs;
 use crate::error::Failure;
 use crate::random::random_u64;
 use crate::settings::config::{Config, File};
 use crate::settings::given::{Given, environment};
 use crate::settings::memory::MemoryLimit;
+use crate::staging::UNFINISHED;
 
 mod maintenance;
 mod ops;
@@ -107,7 +110,17 @@ pub(crate) fn run(args: &ServeArgs, chat_app: StaticFiles) -> Result<(), Failure
         .enable_all()
         .build()
         .map_err(|e| Failure::runtime("cannot start the async runtime", e))?;
-    runtime.block_on(serve(args, given, &mut config, chat_app))
+    match runtime.block_on(serve(args, given, &mut config, chat_app)) {
+        Err(Failure::Restart(reason)) => Err(restart(&reason)),
+        outcome => outcome,
+    }
+}
+
+/// Replaces this process with a new run of the same command. It returns only if that fails.
+fn restart(reason: &str) -> Failure {
+    tracing::warn!("{reason}; starting again");
+    let run = |program| Command::new(program).args(std::env::args_os().skip(1)).exec();
+    Failure::runtime(reason, std::env::current_exe().map_or_else(|error| error, run))
 }
 
 async fn serve(
@@ -124,7 +137,10 @@ async fn serve(
     let ops = listen(config.ops_listen, ListenOptions::default())
         .map_err(|e| Failure::runtime(format!("cannot listen on {} for operations", config.ops_listen), e))?;
     let failed = |e| Failure::runtime("operations port", e);
-    if args.awaits_restore(&config.data_dir) {
+    let has_begun = config.data_dir.join(UNFINISHED).exists();
+    if args.awaits_restore(&config.data_dir)
+        && (has_begun || !former::is_restored_already(config, certificates.tls().as_ref()))
+    {
         throng_runtime::create_private_dir(&config.keys)
             .map_err(|e| Failure::runtime(config.keys.display(), e))?;
         let listener = ops.try_clone().and_then(tokio::net::TcpListener::from_std).map_err(failed)?;

@@ -34,6 +34,7 @@ mod leaders;
 pub mod limits;
 pub mod loops;
 pub mod machines;
+mod membership;
 pub mod meta;
 mod notifications;
 mod outcome;
@@ -52,8 +53,9 @@ pub use fatal::Fatal;
 pub use layout::Layout;
 pub use loops::PeerMessage;
 pub use machines::{Applied, AppliedRow, FlushToken, applied, applied_row};
+pub use membership::{Admission, Membership};
 pub use outcome::Outcome;
-pub use recovery::{Recovered, recover};
+pub use recovery::{Origin, Recovered, recover};
 pub use router::{
     Budgets, Checkpoint, ImportToken, LoadToken, Operation, Output, PageObserver, Pending, Pressure, Router,
     RouterConfig, SearchRequest, SearchToken, SendTimes, Settling, ViewId,

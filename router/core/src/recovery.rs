@@ -28,6 +28,24 @@ pub struct Recovered {
     pub layout: Layout,
 }
 
+impl Recovered {
+    /// Whether no group has ever had an entry on this disk.
+    pub fn is_blank(&self) -> bool {
+        self.groups.iter().all(|group| group.last_index() == 0 && group.applied == 0)
+    }
+}
+
+/// What a node was when its disk was formatted. It decides what a group without any record means.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Origin {
+    /// A founder: it has a replica of each founding group, which is new or was lost.
+    Founder,
+    /// A node that joined or was restored: it has never had that group.
+    Newcomer,
+    /// A member that had lost its disk: it may have had any group, under any id.
+    Returned,
+}
+
 /// Reads all groups. `mark` returns the newest mark in the log of a group, and `log` its log for a state that has
 /// applied this much.
 ///
@@ -36,11 +54,12 @@ pub struct Recovered {
 pub fn recover(
     state: &impl StateRead,
     shards: u32,
-    is_founder: bool,
+    origin: Origin,
     mark: impl Fn(ShardId) -> Option<Mark>,
     log: impl Fn(ShardId, Applied) -> Result<RecoveredGroup, LogReadError>,
 ) -> Result<Recovered, Fatal> {
     let founding = Layout::founding(shards);
+    let may_be_new = origin != Origin::Newcomer;
     let mut width = 1;
     let mut groups = Vec::new();
     let mut replicas = Vec::<u32>::new();
@@ -52,13 +71,13 @@ pub fn recover(
         let next = replicas.last().map_or(NO_REPLICA, |replica| replica.saturating_add(1));
         if carried.contains(&shard.0) {
             let at = mark.map(|Mark { index, term, .. }| Applied { index, term }).unwrap_or_default();
-            groups.push(log(shard, at)?.of_split(is_founder));
+            groups.push(log(shard, at)?.unborn(may_be_new));
             replicas.push(next);
             continue;
         }
         let replica = match &mark {
             Some(mark) => mark.replica,
-            None if is_founding && is_founder => shard.0,
+            None if is_founding && origin == Origin::Founder => shard.0,
             None if !is_founding && applied(state, shard, next)?.shards(shard, shards).start == shard.0 => {
                 next
             }
@@ -71,9 +90,9 @@ pub fn recover(
             carried = row.shards(shard, shards);
             width = width.max(carried.end - carried.start);
         }
-        groups.push(match is_founding || mark.is_some() {
+        groups.push(match is_founding && origin != Origin::Returned || mark.is_some() {
             true => RecoveredGroup { conf: row.conf.clone(), ..log(shard, row.applied())? },
-            false => log(shard, Applied::default())?.of_split(is_founder),
+            false => log(shard, Applied::default())?.unborn(may_be_new),
         });
         replicas.push(replica);
     }

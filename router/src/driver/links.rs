@@ -13,10 +13,10 @@ use throng_wire::NodeId;
 use throng_wire::link::ToGateway;
 
 use super::{Caller, Driver, TOKEN_INBOUND, TOKEN_LISTENER, TOKEN_WAKER, inbound_token};
+use crate::error::RouterError;
 use crate::gateways::{GatewayOut, Reach};
 use crate::handle::siblings::Passed;
 use crate::inbound::Arrived;
-use crate::membership::Membership;
 use crate::peers::PeerEvent;
 
 impl Driver {
@@ -26,6 +26,7 @@ impl Driver {
             TOKEN_LISTENER => self.inbound.accept(now, &self.poller, inbound_token),
             token if token & TOKEN_INBOUND != 0 => {
                 let key = Key::from_u64(token & !TOKEN_INBOUND);
+                self.inbound.is_registry_current = self.router.has_current_registry();
                 self.inbound.handle_ready(now, key, &self.poller, token, &mut self.arrived);
             }
             _ => {
@@ -87,6 +88,7 @@ impl Driver {
                     self.gateway_down(now, gateway);
                 }
                 Arrived::Gateway(..) | Arrived::GatewayDown(..) => {}
+                Arrived::OtherEpoch(node) => self.stop = Some(Err(RouterError::Restored(node))),
                 Arrived::Join(key, ticket, command) => {
                     self.ask_meta(now, &command, Caller::Joining(key, ticket));
                 }
@@ -138,9 +140,9 @@ impl Driver {
     pub(super) fn set_nodes(&mut self, now: Instant, nodes: Vec<(NodeId, SocketAddr)>) {
         let others: BTreeMap<NodeId, SocketAddr> =
             nodes.into_iter().filter(|(node, _)| *node != self.node).collect();
-        let members = Membership::new(self.node, others.keys().copied(), self.router.last_node());
-        self.inbound.set_members(members, &mut self.arrived);
-        for node in self.peers.set_nodes(now, &others) {
+        let last = self.router.last_node();
+        self.inbound.set_members(others.keys().copied().chain([self.node]), last, &mut self.arrived);
+        for node in self.peers.set_nodes(now, &others, last) {
             self.router.handle_peer_down(now, node);
         }
     }

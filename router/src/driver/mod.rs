@@ -3,6 +3,7 @@
 mod gateways;
 mod links;
 mod pauses;
+mod stalls;
 mod status;
 
 use std::collections::BTreeMap;
@@ -13,7 +14,7 @@ use crossbeam_channel::{Receiver, Sender};
 use throng_base::{Instant, Key};
 use throng_router_core::meta::{MetaCommand, write_answer};
 use throng_router_core::{
-    FlushToken, ImportToken, LoadToken, Output, PeerMessage, Router, SearchRequest, SearchToken,
+    FlushToken, ImportToken, LoadToken, Membership, Output, PeerMessage, Router, SearchRequest, SearchToken,
 };
 use throng_runtime::tls::PeerTls;
 use throng_runtime::{
@@ -38,13 +39,13 @@ use crate::handle::{LoopInputs, MetaReply, RouterHandle, RouterInput, cause};
 use crate::inbound::{Arrived, Inbound};
 use crate::leases::Leases;
 use crate::limits::{DIAL_LIMITS, INPUTS_PER_TURN, LINK_SILENCE, PAUSE_MIN, RETRY_FULL, STALL_MAX};
-use crate::membership::Membership;
 use crate::meter::Meter;
 use crate::page_meter::PageMeter;
 use crate::peers::Peers;
 use crate::recovery::RecoveredRouter;
 use crate::views::Views;
 use pauses::Pauses;
+use stalls::Stalls;
 
 /// Configuration of the loop.
 pub struct DriverConfig {
@@ -55,6 +56,8 @@ pub struct DriverConfig {
     pub shards: u32,
     /// History epoch.
     pub epoch: Epoch,
+    /// Whether the node was formatted as a founder, and has not had an entry since.
+    pub is_blank: bool,
     /// The address on which the node accepts other nodes and gateways.
     pub address: SocketAddr,
     /// The socket with that address, for the first loop.
@@ -125,6 +128,7 @@ pub struct Driver {
     /// When the previous turn began, and its maximum wait for events.
     last_turn: (Instant, Duration),
     pauses: Pauses,
+    stalls: Stalls,
     stalled_since: Option<Instant>,
     stop: Option<Result<(), RouterError>>,
     node: NodeId,
@@ -170,13 +174,14 @@ impl Driver {
             first_shard: ShardId(loops.shards_of(id).start),
         };
         // Until the registry is loaded, the members are those in the configuration.
-        let members = Membership::new(config.node, config.peers.keys().copied(), NodeId(0));
+        let members = Membership::new(config.peers.keys().copied().chain([config.node]));
         let poller = Poller::new()?;
         poller.register(&waker, TOKEN_WAKER, Interest::Read)?;
         if let Some(listener) = &config.listener {
             poller.register(listener, TOKEN_LISTENER, Interest::Read)?;
         }
-        let inbound = Inbound::new(config.listener, loops, hello.clone(), config.tls.clone(), members);
+        let mut inbound = Inbound::new(config.listener, loops, hello.clone(), config.tls.clone(), members);
+        inbound.is_blank = config.is_blank;
         hello.address = router.complete_peer_address(config.address);
         let dial = DialConfig { hello, tls: config.tls, limits: DIAL_LIMITS, seed: config.seed };
         let peers = Peers::new(dial, config.peers, config.seeds, clock.now());
@@ -208,6 +213,7 @@ impl Driver {
             retry_at: None,
             last_turn: (clock.now(), Duration::ZERO),
             pauses: Pauses::default(),
+            stalls: Stalls::default(),
             stalled_since: None,
             stop: None,
             node: config.node,
@@ -260,6 +266,7 @@ impl Driver {
         self.router.handle_confirmed_time(confirmed_unix_millis());
         self.watch_disk(now);
         self.exclude_own_pause(now);
+        self.log_stalls(now);
         if let Some(due) = self.router.groups().poll_timeout().filter(|due| *due <= now) {
             self.meter.timer(now, due);
         }
@@ -492,6 +499,7 @@ impl Driver {
                 Output::OverBudget { tenant, user, budget } => {
                     tracing::warn!(tenant = tenant.0, %user, budget, "a user has used up a budget");
                 }
+                Output::SnapshotFailed { node, reason } => self.stalls.note_failure(node, reason),
                 Output::Fatal { reason } => return Err(RouterError::Machine(reason)),
             }
         }

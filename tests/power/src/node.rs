@@ -7,7 +7,7 @@ use anyhow::{Context, Result, bail};
 use crossbeam_channel::{Receiver, unbounded};
 use throng_base::Instant;
 use throng_router_core::machines::MemoryLimits;
-use throng_router_core::{FlushToken, Output, Router, RouterConfig, recover};
+use throng_router_core::{FlushToken, Origin, Output, Router, RouterConfig, recover};
 use throng_runtime::{Clock, unix_millis};
 use throng_storage::{FlushPolicy, Flusher, LogConfig, LogWriter, OpenOptions, Report, RocksState};
 use throng_storage_core::groups::{GroupsConfig, PersistToken, RaftGroups};
@@ -87,7 +87,8 @@ impl Node {
         let reader = opened.log.reader();
         let tail = opened.log.tail();
         let log = |shard, at: throng_router_core::Applied| reader.recovered_group(shard, at.index, at.term);
-        let found = recover(&state, SHARDS, true, |shard| reader.mark(shard), log).context("state")?;
+        let found =
+            recover(&state, SHARDS, Origin::Founder, |shard| reader.mark(shard), log).context("state")?;
         let config = GroupsConfig::new(NODE, vec![NODE], opened.format.groups());
         let store = RaftGroups::new(config, unix_millis(), clock.now(), found.groups, Box::new(reader))
             .context("refused to recover")?;
@@ -234,6 +235,7 @@ impl Node {
                 | Output::Search { .. }
                 | Output::Timed { .. }
                 | Output::OverBudget { .. }
+                | Output::SnapshotFailed { .. }
                 | Output::Nodes { .. }
                 | Output::Operated { .. }
                 | Output::Checkpoint { .. }

@@ -18,6 +18,8 @@ pub(crate) struct Connection {
     pub(crate) node: usize,
     /// The gateway's key for the session, once it has accepted the connection.
     pub(crate) session: Option<throng_base::Key>,
+    /// Whether the client does not read, so that the gateway cannot write.
+    pub(crate) is_stalled: bool,
     pub(crate) to_server: crate::net::Ordered,
     pub(crate) to_client: crate::net::Ordered,
 }

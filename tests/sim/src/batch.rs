@@ -73,7 +73,7 @@ pub(crate) fn run(args: &Args) -> bool {
     bad == 0 && sum.seeds > 0
 }
 
-/// Number of seeds from which every type of fault must have occurred. The rarest, a replaced disk, occurs about once in
+/// Number of seeds from which every type of fault must have occurred. The rarest occur about once in
 /// 200 seeds.
 const COVERAGE_SEEDS: u64 = 3_000;
 

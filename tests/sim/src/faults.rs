@@ -59,6 +59,10 @@ pub struct FaultPlan {
     pub jump_every: Duration,
     /// Mean time between changes of a group's members, or zero for none.
     pub change_every: Duration,
+    /// Mean time between losses of the disk of that one node, or zero for none. Splits and changes of members cause more.
+    pub empty_every: Duration,
+    /// Mean time between clients that stop reading for a while, or zero for none.
+    pub stall_every: Duration,
     /// Largest drift of a node's clocks, in parts per million.
     pub drift_ppm: u32,
     /// Duration of the faults. After that, everything recovers.
@@ -115,6 +119,8 @@ impl FaultPlan {
                 INBOX_FANOUT_MEMBERS_DEFAULT as u32
             },
             purge_every: ms(if rng.chance(300_000) { rng.between(100, 1_000) } else { 0 }),
+            empty_every: ms(if rng.chance(400_000) { rng.between(500, 6_000) } else { 0 }),
+            stall_every: ms(if rng.chance(300_000) { rng.between(50, 1_000) } else { 0 }),
         }
     }
 
@@ -150,6 +156,8 @@ impl FaultPlan {
             cut_every: Duration::ZERO,
             jump_every: Duration::ZERO,
             change_every: Duration::ZERO,
+            empty_every: Duration::ZERO,
+            stall_every: Duration::ZERO,
             drift_ppm: 0,
             duration: Duration::from_secs(3),
             large_above: INBOX_FANOUT_MEMBERS_DEFAULT as u32,
@@ -204,6 +212,16 @@ counts! {
     flips: "bit flips",
     /// Nodes that started again with an empty disk.
     new_disks: "disks replaced",
+    /// Of these, nodes that found their cluster before they formatted the disk.
+    returns: "returns to a cluster",
+    /// Of these, disks that were lost after the Raft groups had split, or their members had changed.
+    late_disks: "disks replaced in a changed cluster",
+    /// Founding nodes that have left the cluster.
+    departures: "founders gone",
+    /// Clients that stopped reading for a while.
+    stalls: "stalled readers",
+    /// Deliveries for which a session's queue had no room.
+    drops: "deliveries dropped",
     /// Truncations of a group's log.
     truncations: "truncations",
     /// Reused log segments.
@@ -291,6 +309,9 @@ impl FaultCounts {
             self.suspects,
             self.released,
             self.joint_changes,
+            self.returns,
+            self.late_disks,
+            self.drops,
             self.retentions,
             self.pushes_sent,
         ];

@@ -8,7 +8,7 @@ use throng_router_core::entry::{FIRST_VERSION, VERSION};
 use throng_router_core::loops::{LoopId, Loops};
 use throng_router_core::machines::copies;
 use throng_router_core::meta::{JoinId, Registration, Versions};
-use throng_router_core::{Applied, Fatal, Recovered, Router, RouterConfig, recover};
+use throng_router_core::{Applied, Fatal, Membership, Origin, Recovered, Router, RouterConfig, recover};
 use throng_storage_core::groups::{GroupsConfig, RaftGroups, RecoverError};
 use throng_storage_core::log::{BLOCK, LogError, LogId};
 use throng_wire::link::GatewayId;
@@ -66,6 +66,7 @@ pub(crate) enum StartError {
 /// The state of a running node.
 pub(crate) struct Process {
     pub(crate) routers: Routers,
+    pub(crate) members: Membership,
     /// When the last message between its loops arrives. They arrive in order.
     pub(crate) passed_until: Instant,
     pub(crate) gateway: Gateway,
@@ -95,14 +96,15 @@ pub(crate) struct Node {
     pub(crate) offers: BTreeMap<u64, bool>,
     /// Until then, the log is not checked for its length again.
     pub(crate) pressed_until: Instant,
-    /// Whether the node refuses to start because its log is damaged.
+    /// Whether the node never starts again, because its log is damaged or it has left the cluster.
     pub(crate) is_refused: bool,
+    pub(crate) origin: Origin,
     /// The newest version of the replicated machines that its program supports.
     pub(crate) speaks: u8,
 }
 
 impl Node {
-    pub(crate) fn new(id: NodeId, shards: u32, rng: &mut Rng) -> Self {
+    pub(crate) fn new(id: NodeId, origin: Origin, shards: u32, rng: &mut Rng) -> Self {
         Self {
             id,
             disk: empty_disk(shards, rng),
@@ -116,6 +118,7 @@ impl Node {
             offers: BTreeMap::new(),
             pressed_until: Instant::ZERO,
             is_refused: false,
+            origin,
             speaks: VERSION,
         }
     }
@@ -163,13 +166,15 @@ impl Node {
         self.disk.log.recover()?;
         let log = |shard, at: Applied| Ok(self.disk.log.recovered(shard, at.index, at.term));
         let Recovered { groups, replicas, layout } =
-            recover(&state, shards, founders.contains(&self.id), |shard| self.disk.log.mark(shard), log)?;
+            recover(&state, shards, self.origin, |shard| self.disk.log.mark(shard), log)?;
         let stored = copies(&state).expect("memory can be read");
         let half = stored.iter().filter(|copy| copy.shard.is_none() && !replicas.contains(&copy.replica));
         let half = half.count() as u64;
-        let mut groups_config = GroupsConfig::new(self.id, founders.to_vec(), shards + 1);
+        let voters = founders.iter().copied().filter(|id| *id != self.id || self.origin == Origin::Founder);
+        let mut groups_config = GroupsConfig::new(self.id, voters.collect(), shards + 1);
         // Small enough that followers sometimes need the log, and sometimes more than the log contains.
         groups_config.tail_bytes_max = if rng.chance(500_000) { 200 } else { 1 << rng.between(10, 17) };
+        groups_config.has_lost_disk = self.origin == Origin::Returned;
         groups_config.log_keep_entries = plan.keep_entries;
         let mut config = self.router_config(founders, shards, plan, seed);
         config.flush_age = core::time::Duration::from_millis(rng.between(20, 1_000));
@@ -184,23 +189,32 @@ impl Node {
             Ok(Router::new(config, seed, local, wall, store, state.clone(), &replicas)?)
         };
         let routers = Routers::new(loops, loops.ids().map(start).collect::<Result<_, _>>()?);
-        let consent = ConsentScope::Tenant(ASKING);
-        // Only some gateways share pages, so that enough reads still reach the replicas.
-        let config =
-            GatewayConfig { shards, consent, shares_pages: self.id.0 % 2 == 1, ..GatewayConfig::default() };
-        let mut gateway = Gateway::new(config, rng.next_u64(), local);
+        let mut gateway = Gateway::new(self.gateway_config(shards, plan), rng.next_u64(), local);
         gateway.handle_wall_clock(local, wall);
         let gateway_id = GatewayId(rng.next_u64());
         self.flushed_until = now;
         self.imported_until = now;
-        self.process = Some(Process { routers, passed_until: now, gateway, gateway_id, timer_at: None });
+        let members = Membership::new(founders.iter().copied().chain([self.id]));
+        self.process =
+            Some(Process { routers, members, passed_until: now, gateway, gateway_id, timer_at: None });
         Ok(half)
+    }
+
+    fn gateway_config(&self, shards: u32, plan: &FaultPlan) -> GatewayConfig {
+        let mut config =
+            GatewayConfig { shards, consent: ConsentScope::Tenant(ASKING), ..GatewayConfig::default() };
+        // Only some gateways share pages, so that enough reads still reach the replicas.
+        config.shares_pages = self.id.0 % 2 == 1;
+        if !plan.stall_every.is_zero() {
+            config.queue_bytes = 1_024; // about ten deliveries
+        }
+        config
     }
 
     fn router_config(&self, founders: &[NodeId], shards: u32, plan: &FaultPlan, seed: u64) -> RouterConfig {
         let mut config = RouterConfig::new(self.id, shards, Epoch(1), [0; 16]);
         config.me = Some(registration(self.id, self.speaks));
-        if founders.contains(&self.id) {
+        if self.origin == Origin::Founder {
             config.founders = founders.iter().map(|id| (*id, registration(*id, FIRST_VERSION))).collect();
         }
         if let Some(events) = plan.keep_events {

@@ -6,6 +6,7 @@ mod consent;
 mod describe;
 mod disks;
 mod editing;
+mod emptying;
 mod encryption;
 mod feed;
 mod links;
@@ -19,6 +20,7 @@ mod rows;
 mod rules;
 mod since;
 mod splits;
+mod stalls;
 mod trace;
 mod trouble;
 mod upkeep;
@@ -28,7 +30,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use throng_base::{Instant, Key, Rng};
 use throng_router_core::loops::{LoopId, LoopMessage};
-use throng_router_core::{FlushToken, ImportToken, LoadToken, PeerMessage, ViewId};
+use throng_router_core::{FlushToken, ImportToken, LoadToken, Origin, PeerMessage, ViewId};
 use throng_storage_core::state::Loaded;
 use throng_wire::link::{ToGateway, ToRouter};
 use throng_wire::push::PushKey;
@@ -90,13 +92,14 @@ impl Scenario {
     pub fn draw(seed: u64) -> Self {
         let mut rng = Rng::new(seed);
         let plan = FaultPlan::draw(&mut rng.fork(1));
+        let has_many_chats = !plan.stall_every.is_zero() && rng.fork(2).chance(500_000);
         Self {
             seed,
             nodes: [1, 3, 3, 3, 3, 3, 3, 3, 3, 5][rng.below(10) as usize],
             spares: if plan.change_every.is_zero() { 0 } else { rng.between(0, 2) as usize },
             shards: (rng.between(1, 6) as u32).max(if seed.is_multiple_of(SPLIT_SEEDS) { 64 } else { 0 }),
             clients: rng.between(2, 8) as usize,
-            channels: rng.between(1, 6) as usize,
+            channels: rng.between(1, 6) as usize * if has_many_chats { 10 } else { 1 },
             sends: rng.between(20, 120),
             reads: rng.between(0, 40),
             is_moderated: rng.chance(400_000),
@@ -297,6 +300,20 @@ pub(crate) enum Event {
     Cut,
     Jump,
     Change,
+    /// A node loses its disk.
+    Empty {
+        is_regular: bool,
+    },
+    /// A node that has left the cluster is stopped.
+    Depart {
+        node: usize,
+    },
+    /// A client stops reading.
+    Stall,
+    Resume {
+        actor: usize,
+        connection: u64,
+    },
     /// The Raft groups are split.
     Split,
     Install {
@@ -359,8 +376,10 @@ pub struct World {
     pub(crate) faults: FaultCounts,
     pub(crate) calm: bool,
     pub(crate) down: BTreeSet<usize>,
-    /// The node whose disk loses and corrupts data: a minority.
+    /// The node whose disk corrupts data or is lost: a minority.
     pub(crate) victim: Option<usize>,
+    /// The founder that was asked to leave.
+    leaver: Option<usize>,
     /// The last requested hold: number of the request and of the channel.
     asked_hold: Option<(u64, usize)>,
     trace: Trace,
@@ -430,9 +449,12 @@ impl World {
             0 => Circle::default(),
             messages => Circle::draw(messages, nodes, &mut actors, &mut rng),
         };
-        let members = ids.iter().map(|id| Node::new(*id, scenario.shards, &mut rng)).collect();
-        let damaged = scenario.plan.damage && scenario.nodes > 2;
-        let victim = damaged.then(|| rng.below(scenario.nodes as u64) as usize);
+        let origin =
+            |id: &NodeId| if id.0 as usize <= scenario.nodes { Origin::Founder } else { Origin::Newcomer };
+        let members = ids.iter().map(|id| Node::new(*id, origin(id), scenario.shards, &mut rng)).collect();
+        // With fewer founders, one disk is not a minority.
+        let has_victim = (scenario.plan.damage || !scenario.plan.empty_every.is_zero()) && scenario.nodes > 2;
+        let victim = has_victim.then(|| rng.below(nodes as u64) as usize);
         let link = |_| (0..nodes).map(|_| Link::default()).collect();
         Self {
             now,
@@ -457,6 +479,7 @@ impl World {
             calm: false,
             down: BTreeSet::new(),
             victim,
+            leaver: None,
             asked_hold: None,
             trace: Trace::new(scenario.watch.clone(), scenario.encrypted == 0),
             scenario,
@@ -544,6 +567,11 @@ impl World {
             Event::Cut => self.cut_some_client(),
             Event::Jump => self.jump_some_node(),
             Event::Change => self.change_members(),
+            Event::Empty { is_regular } => self.empty_disk(is_regular),
+            Event::Depart { node } if self.nodes[node].process.is_some() => self.crash(node),
+            Event::Depart { .. } => {}
+            Event::Stall => self.stall_some_client(),
+            Event::Resume { actor, connection } => self.resume(actor, connection),
             Event::Install { node, version } => self.install(node, version),
             Event::Split => self.split(),
             Event::Hold => self.hold_something(),
@@ -565,6 +593,7 @@ impl World {
             && self.unsettled().is_empty()
             && self.sleeper.missed().is_empty()
             && self.unsplit().is_empty()
+            && self.unhealed().is_empty()
             && self.long_logs().is_empty()
             && self.unequal_replicas().is_empty()
     }
@@ -590,6 +619,8 @@ impl World {
             self.model.violations.extend(self.unsettled());
             self.model.violations.extend(self.circle.unfinished());
             self.model.violations.extend(self.unsplit());
+            let unhealed = self.unhealed();
+            self.model.violations.extend(unhealed);
             let missed = self.sleeper.missed();
             self.model.violations.extend(unequal.into_iter().chain(long).chain(unseen).chain(missed));
         }

@@ -31,8 +31,8 @@ use crate::error::Failure;
 use crate::random::{random_id, random_u64};
 use crate::serve::maintenance::{Maintenance, Purger, Schedule, Scrubber, search};
 use crate::serve::start::facts::ClusterFacts;
-use crate::serve::start::join::{self, Enrolled, JOIN_FILE, join_id, joins};
-use crate::serve::start::links;
+use crate::serve::start::join::{Enrolled, JOIN_FILE, join_id, joins};
+use crate::serve::start::{former, links, place};
 use crate::settings::config::Config;
 use crate::settings::files;
 use crate::settings::media::MEDIA_RECORD;
@@ -94,12 +94,9 @@ impl RouterRole {
         }
         let drawn = drawn_id(config)?;
         let introduce = |config: &Config, join| introduction(config, tls.as_ref(), [client, Some(ops)], join);
-        let enrolled = match drawn {
-            Some(join) => enroll(config, found.as_ref(), tls.as_ref(), |config| introduce(config, join))?,
-            None => None,
-        };
-        let options = open_options(config, found.as_ref(), enrolled.as_ref(), tls.as_ref())?;
-        let opened = throng_storage::open(&config.data_dir, &options).map_err(refused)?;
+        let register = drawn.map(|join| move |config: &Config| introduce(config, join));
+        let mut enrolled = place::find(config, found.as_ref(), tls.as_ref(), register)?;
+        let (opened, found) = open(config, found.as_ref(), &mut enrolled, tls.as_ref())?;
         let facts = ClusterFacts {
             id: opened.format.cluster,
             shards: opened.format.shards,
@@ -107,7 +104,6 @@ impl RouterRole {
         };
         let me = introduce(config, drawn.unwrap_or_else(|| JoinId::of_founder(facts.id, config.node)));
         let log = opened.log.reader();
-        let found = read_groups(&opened).map_err(|e| Failure::runtime("cannot recover the state", e))?;
         let (handle, inputs) = RouterHandle::new(Loops::new(config.router_loops, found.layout))
             .map_err(|e| Failure::runtime("cannot create the queue of the router", e))?;
         if !config.latency.is_recorded {
@@ -125,8 +121,8 @@ impl RouterRole {
         };
         let scrubs = Schedule::start(maintenance.clone())?;
         let space = watch_space(config, handle.clone(), search.clone())?;
-        let peers = enrolled.map(|enrolled| enrolled.peers).unwrap_or_else(|| links::other_nodes(config));
-        let peers = peers.into_iter().collect();
+        // Host names in the settings outlast the addresses in the registry.
+        let peers = enrolled.into_iter().flat_map(|it| it.peers).chain(links::other_nodes(config)).collect();
         let own = config.clone();
         let known = facts.clone();
         let push = PushRole::start(config, handle.clone())?;
@@ -178,6 +174,7 @@ impl RouterRole {
         // Workers report their failures to the first loop.
         let Some(place) = self.threads.iter().position(JoinHandle::is_finished) else { return Ok(()) };
         match self.threads.remove(place).join() {
+            Ok(Err(reason @ RouterError::Restored(_))) => Err(Failure::Restart(reason.to_string())),
             Ok(Err(reason)) => Err(Failure::Runtime(reason.to_string())),
             Ok(Ok(())) => Err(Failure::Runtime("the router thread stopped unexpectedly".into())),
             Err(_) => Err(Failure::Runtime("the router thread panicked".into())),
@@ -275,13 +272,6 @@ fn drawn_id(config: &Config) -> Result<Option<JoinId>, Failure> {
     joins(config).then(|| join_id(&config.data_dir)).transpose()
 }
 
-/// A node that has joined keeps the number that it was given, unless the settings name one.
-fn take_number(config: &mut Config, found: Option<&Format>) {
-    if let Some(found) = found.filter(|_| !config.is_numbered) {
-        config.node = found.node;
-    }
-}
-
 /// Says what a start would do with the data directory. It changes nothing, and a node may be using the directory.
 ///
 /// # Errors
@@ -289,9 +279,7 @@ fn take_number(config: &mut Config, found: Option<&Format>) {
 pub(crate) fn check_data(mut config: Config, tls: Option<&PeerTls>) -> Result<String, Failure> {
     let dir = config.data_dir.clone();
     let found = format_of(&config)?;
-    if joins(&config) {
-        take_number(&mut config, found.as_ref());
-    }
+    place::take_number(&mut config, found.as_ref());
     let options = open_options(&config, found.as_ref(), None, tls)?;
     let Some(format) = throng_storage::check(&dir, &options).map_err(refused)? else {
         return Ok(format!("{} has no data yet", dir.display()));
@@ -315,40 +303,31 @@ pub(crate) fn check_data(mut config: Config, tls: Option<&PeerTls>) -> Result<St
     Ok(format!("{has}, and this program can open it"))
 }
 
-/// Registers this node with the cluster given by `join` and stores the assigned number in the configuration. A node
-/// that joined earlier registers again to learn the current members. If no node answers, it continues with the members
-/// that it knows.
-fn enroll(
+/// Opens the data directory and reads its groups. A founder that has never had an entry may have been formatted while its
+/// cluster was out of reach, so it looks for that cluster again.
+fn open(
     config: &mut Config,
     found: Option<&Format>,
+    enrolled: &mut Option<Enrolled>,
     tls: Option<&PeerTls>,
-    introduce: impl Fn(&Config) -> Registration,
-) -> Result<Option<Enrolled>, Failure> {
-    take_number(config, found);
-    if config.join.is_empty() {
-        return Ok(None);
+) -> Result<(Opened, Recovered), Failure> {
+    let options = open_options(config, found, enrolled.as_ref(), tls)?;
+    let opened = throng_storage::open(&config.data_dir, &options).map_err(refused)?;
+    let groups = read_groups(&opened).map_err(|e| Failure::runtime("cannot recover the state", e))?;
+    if found.is_some()
+        && is_blank_founder(&opened.format, &groups)
+        && let Some(former) = former::find(config, tls)?
+        && (former.node, former.facts.id) == (config.node, opened.format.cluster)
+    {
+        opened.discard(&config.data_dir).map_err(refused)?;
+        *enrolled = Some(former);
+        return open(config, None, enrolled, tls);
     }
-    let number = found.map(|found| found.node).or(config.is_numbered.then_some(config.node));
-    // A returning node tries only once, because the cluster may need it for a majority.
-    let patience = if found.is_some() { Duration::ZERO } else { join::UNAVAILABLE_MAX };
-    match join::enroll(
-        &config.join,
-        tls,
-        number,
-        found.map(|found| found.epoch),
-        &introduce(config),
-        patience,
-    ) {
-        Ok(enrolled) => {
-            config.node = enrolled.node;
-            Ok(Some(enrolled))
-        }
-        Err(failure @ Failure::Runtime(_)) if found.is_some() => {
-            tracing::warn!(%failure, "no node answers at the addresses in join; continuing with the known members");
-            Ok(None)
-        }
-        Err(failure) => Err(failure),
-    }
+    Ok((opened, groups))
+}
+
+fn is_blank_founder(format: &Format, groups: &Recovered) -> bool {
+    format.founders.len() > 1 && format.founders.contains(&format.node) && groups.is_blank()
 }
 
 fn open_options(
@@ -390,6 +369,7 @@ fn open_options(
     if let Some(enrolled) = enrolled {
         // A joining node receives snapshots that contain the members, so the founding nodes do not matter.
         options.founders = enrolled.peers.iter().map(|(node, _)| *node).take(1).collect();
+        options.has_lost_disk = enrolled.has_lost_disk;
         options.epoch = enrolled.facts.epoch;
     } else if !config.peers.is_empty() {
         options.founders = config.peers.keys().copied().collect();
@@ -442,6 +422,7 @@ impl Plan {
         let address = listener.local_addr().map_err(|e| not_listening(listen, e))?;
         let routers = self.recover(&opened, found, clock)?;
         let suspicions = routers.iter().flat_map(RecoveredRouter::suspicions).cloned().collect();
+        let is_blank = is_blank_founder(&opened.format, found);
         let workers = Workers::start(opened, &self.handle, suspicions, self.search.clone())?;
         let mut listener = Some(listener);
         let mut threads = Vec::new();
@@ -451,6 +432,7 @@ impl Plan {
                 cluster: self.facts.id,
                 shards: self.facts.shards,
                 epoch: self.facts.epoch,
+                is_blank,
                 address,
                 listener: listener.take(),
                 peers: self.peers.clone(),
@@ -485,6 +467,7 @@ impl Plan {
         let reader = opened.log.reader();
         let loops = self.handle.loops();
         let mut store_config = GroupsConfig::new(self.config.node, founders.clone(), opened.format.groups());
+        store_config.has_lost_disk = opened.format.has_lost_disk;
         store_config.tail_bytes_max /= loops.count();
         let recover = |id| {
             let seed = random_u64()?;

@@ -14,22 +14,17 @@ use std::time::{Duration, Instant};
 use throng_router_core::meta::{
     JoinId, MetaCommand, MetaDone, MetaError, MetaRefused, Registration, read_answer, write_entry,
 };
-use throng_runtime::tls::{Expected, PeerTls};
-use throng_runtime::{
-    Clock, DialConfig, DialError, DialLimits, DialledLink, LinkError, LinkEvent, LinkLimits, PeerAddress,
-    Poller, Redial, Route,
-};
+use throng_runtime::tls::PeerTls;
+use throng_runtime::{LinkEvent, PeerAddress};
 use throng_wire::link::{GatewayId, ToGateway};
-use throng_wire::peer::{PeerFrame, PeerHello, PeerRole, PeerVersions, RouterMessage};
+use throng_wire::peer::{PeerFrame, PeerRole, RouterMessage};
 use throng_wire::{Epoch, NodeId, ServerTs};
 
+use super::contact::{Contact, ask_each, at_any};
 use super::facts::ClusterFacts;
 use crate::error::Failure;
 use crate::random::{random_id, random_u64};
 use crate::settings::config::Config;
-
-/// Time for one exchange with a router, from the connect to the last answer.
-const TIMEOUT: Duration = Duration::from_secs(5);
 
 /// How long a new node retries while the cluster has no leader.
 pub(crate) const UNAVAILABLE_MAX: Duration = Duration::from_secs(15);
@@ -40,18 +35,6 @@ const AGAIN: Duration = Duration::from_millis(200);
 /// Pause between two attempts of a gateway, and between two warnings that it waits.
 const DISCOVER_AGAIN: Duration = Duration::from_secs(1);
 const REPORT_EVERY: Duration = Duration::from_secs(30);
-
-const LIMITS: DialLimits = DialLimits {
-    // Frames may be large enough for the list of all nodes.
-    link: LinkLimits { frame_max: 256 * 1024, outgoing_max: 4096 },
-    hello_timeout: TIMEOUT,
-    // A router accepts no pings from a node that has yet to join.
-    ping_every: Duration::MAX,
-    silent_after: TIMEOUT,
-    silence_max: TIMEOUT,
-    backoff_max: AGAIN,
-    redial: Redial::Patient,
-};
 
 /// File in the data directory with the random id of a joining node. If the node asks again, this id gets it the same
 /// number.
@@ -94,13 +77,9 @@ type Discovered = (ClusterFacts, Vec<(NodeId, PeerAddress)>);
 
 /// One attempt of [`discover`]. The inner error is one that may pass.
 fn ask_all(addresses: &[PeerAddress], tls: Option<&PeerTls>) -> Result<Result<Discovered, Failure>, Failure> {
-    let ask = |address: &PeerAddress| {
+    let answers = ask_each(addresses, |address| {
         let role = PeerRole::Gateway(GatewayId(random_u64()?));
-        at_any(address, |address| Contact::new(address, tls, role, "a gateway that wants to join")?.greet())
-    };
-    let answers: Vec<_> = std::thread::scope(|scope| {
-        let asked: Vec<_> = addresses.iter().map(|address| scope.spawn(move || ask(address))).collect();
-        asked.into_iter().map(|thread| thread.join().expect("asking does not panic")).collect()
+        Contact::new(address, tls, role, "a gateway that wants to join")?.greet()
     });
     let mut nodes = Vec::<(NodeId, PeerAddress)>::new();
     let mut failures = Vec::new();
@@ -128,22 +107,6 @@ fn ask_all(addresses: &[PeerAddress], tls: Option<&PeerTls>) -> Result<Result<Di
     Ok(Ok((facts, nodes)))
 }
 
-/// Tries all IP addresses that `address` resolves to until one answers.
-fn at_any<T>(
-    address: &PeerAddress,
-    mut ask: impl FnMut(SocketAddr) -> Result<T, Failure>,
-) -> Result<T, Failure> {
-    let found = address.resolve().map_err(|e| Failure::runtime(format!("cannot resolve {address}"), e))?;
-    let mut outcome = Err(Failure::Runtime(format!("{address} has no IP address")));
-    for ip in found {
-        outcome = ask(ip);
-        if !matches!(outcome, Err(Failure::Runtime(_))) {
-            break;
-        }
-    }
-    outcome
-}
-
 /// The cluster's answer to a joining node.
 #[derive(Clone, Debug)]
 pub(crate) struct Enrolled {
@@ -153,6 +116,8 @@ pub(crate) struct Enrolled {
     pub(crate) facts: ClusterFacts,
     /// The other nodes and their peer addresses.
     pub(crate) peers: Vec<(NodeId, PeerAddress)>,
+    /// Whether the node was a member already, and has lost its data.
+    pub(crate) has_lost_disk: bool,
 }
 
 /// Whether the process has begun its cluster as a single node.
@@ -237,7 +202,7 @@ fn enroll_at(
                         peers.retain(|(other, _)| ![node, asked].contains(other));
                         peers.push((asked, address));
                         let peers = peers.into_iter().map(|(node, address)| (node, address.into())).collect();
-                        Ok(Ok(Enrolled { node, facts, peers }))
+                        Ok(Ok(Enrolled { node, facts, peers, has_lost_disk: false }))
                     }
                     Some(Err(error)) => Ok(Err(error)),
                     Some(Ok(_)) | None => Err(Failure::Runtime(format!(
@@ -276,92 +241,6 @@ pub(crate) fn join_id(data_dir: &Path) -> Result<JoinId, Failure> {
         }
         Err(error) => Err(failed(error)),
     }
-}
-
-/// A blocking link for a single exchange with a router of a cluster that this process does not know yet.
-struct Contact {
-    address: SocketAddr,
-    link: DialledLink,
-    poller: Poller,
-    clock: Clock,
-    deadline: throng_base::Instant,
-}
-
-impl Contact {
-    fn new(address: SocketAddr, tls: Option<&PeerTls>, role: PeerRole, name: &str) -> Result<Self, Failure> {
-        let hello = PeerHello {
-            versions: PeerVersions::OURS,
-            role,
-            cluster: [0; 16],
-            shards: 0,
-            epoch: Epoch(0),
-            node_name: name.into(),
-            address: None,
-            first_shard: throng_wire::ShardId(0),
-        };
-        let config = DialConfig { hello, tls: tls.cloned(), limits: LIMITS, seed: 0 };
-        let clock = Clock::new();
-        let route = Route::new(vec![address.into()]);
-        let link = DialledLink::new(config, Expected::FirstContact, route, 0, clock.now());
-        let poller = Poller::new().map_err(|e| failure(address, DialError::Start(e)))?;
-        Ok(Self { address, link, poller, clock, deadline: clock.now() + TIMEOUT })
-    }
-
-    /// Exchanges hellos, and returns the router's number and the facts about its cluster.
-    fn greet(&mut self) -> Result<(NodeId, ClusterFacts), Failure> {
-        loop {
-            if let LinkEvent::Up(PeerHello { role: PeerRole::Node(node), cluster, shards, epoch, .. }) =
-                self.next_event()?
-            {
-                return Ok((node, ClusterFacts { id: cluster, shards, epoch }));
-            }
-        }
-    }
-
-    /// Sends what is queued and waits for an event. The end of the link is an error.
-    fn next_event(&mut self) -> Result<LinkEvent, Failure> {
-        let mut ready = Vec::new();
-        self.link.flush(self.clock.now(), &self.poller);
-        let error = loop {
-            match self.link.poll_event() {
-                Some(LinkEvent::Down { error, .. }) => break error,
-                Some(event) => return Ok(event),
-                None if self.clock.now() >= self.deadline => break DialError::Timeout,
-                None => {}
-            }
-            let left = self.link.poll_timeout().min(self.deadline).since(self.clock.now());
-            if let Err(error) = self.poller.wait(&mut ready, Some(left)) {
-                break LinkError::Io(error).into();
-            }
-            match ready.first() {
-                Some(event) => self.link.handle_ready(self.clock.now(), event, &self.poller),
-                None => self.link.handle_timeout(self.clock.now(), &self.poller),
-            }
-        };
-        Err(failure(self.address, error))
-    }
-}
-
-/// Describes a failed exchange. Only [`Failure::Runtime`] is worth a retry.
-fn failure(address: SocketAddr, error: DialError) -> Failure {
-    let text = match &error {
-        DialError::Refused(refused) => format!("{address} refused: {}", refused.reason),
-        DialError::Mismatch(hello) if !matches!(hello.role, PeerRole::Node(_)) => {
-            format!("{address} is a gateway, not a router")
-        }
-        DialError::Mismatch(_) | DialError::Unexpected => {
-            format!("{address} sent an unexpected reply to the handshake")
-        }
-        DialError::Link(LinkError::Frame(_) | LinkError::Tls(_) | LinkError::UnexpectedTls) => {
-            format!("{address} did not complete the peer handshake (is that its peer port?): {error}")
-        }
-        DialError::Link(LinkError::Closed | LinkError::Io(_)) => {
-            format!("no router answers at {address}: {error}")
-        }
-        DialError::Start(error) => format!("no router answers at {address}: {error}"),
-        DialError::Timeout => format!("no router answers at {address}: the link failed: timed out"),
-    };
-    if error.is_permanent_refusal() { Failure::Config(text) } else { Failure::Runtime(text) }
 }
 
 #[cfg(test)]

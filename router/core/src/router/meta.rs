@@ -122,6 +122,11 @@ impl<S: StateRead> Router<S> {
         self.machines.meta().map_or(NodeId(0), Meta::last_node)
     }
 
+    /// Whether this node's registry is being kept up to date, because it has a leader. Only the first loop knows.
+    pub fn has_current_registry(&self) -> bool {
+        self.meta_shard().is_some_and(|shard| self.leaders.role(shard).leader.is_some())
+    }
+
     /// Sends a command to the metadata group. [`Output::MetaDone`] with the ticket follows within seconds.
     pub fn handle_meta(&mut self, now: Instant, ticket: u64, command: &MetaCommand) {
         self.advance(now);
@@ -315,7 +320,7 @@ impl<S: StateRead> Router<S> {
         let (Some(me), Some(meta)) = (&self.config.me, self.machines.meta()) else { return };
         let id = self.config.node;
         let Some(row) = meta.node(id).filter(|row| row.state != NodeState::Gone) else { return };
-        let mut node = me.clone();
+        let mut node = Registration { join: row.join, ..me.clone() }; // the id may have been lost with a disk
         node.complete(row.peer); // a node that does not know its IP address yet keeps the one in its row
         if row.registration() == node || !self.meta.has_room() {
             return;

@@ -112,7 +112,7 @@ pub enum Output {
     },
     /// Search the index of this node. Answer with [`super::Router::handle_searched`], in any order.
     Search { token: SearchToken, request: Box<SearchRequest> },
-    /// The nodes of the cluster and their peer addresses, including this one. Keep links to exactly these nodes. Sent
+    /// The nodes of the cluster and their peer addresses, including this one. Pass them to [`crate::Membership`]. Sent
     /// at the start and after every change, once the cluster is founded.
     Nodes {
         /// All nodes that are not gone.
@@ -148,6 +148,8 @@ pub enum Output {
     /// A request was refused because its user has used up a budget: log it. There is at most one report for each
     /// budget every [`crate::limits::BUDGET_REPORT_EVERY`].
     OverBudget { tenant: Tenant, user: UserId, budget: &'static str },
+    /// The transfer of a snapshot to or from a node has failed: log it. Raft tries again.
+    SnapshotFailed { node: NodeId, reason: &'static str },
     /// The node must stop; no output follows.
     Fatal { reason: Fatal },
 }

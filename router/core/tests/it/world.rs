@@ -9,8 +9,8 @@ use throng_router_core::meta::{JoinId, MetaDone, MetaError, Registration, Versio
 use throng_router_core::router::RouterConfig;
 use throng_router_core::snapshot::{Cursor, next_chunk};
 use throng_router_core::{
-    AppliedRow, Checkpoint, FlushToken, ImportToken, LoadToken, Output, PeerMessage, Router, SendTimes,
-    ViewId, applied,
+    AppliedRow, Checkpoint, FlushToken, ImportToken, LoadToken, Origin, Output, PeerMessage, Router,
+    SendTimes, ViewId, applied,
 };
 use throng_storage_core::entry::{Entry, HardState, Record};
 use throng_storage_core::groups::{GroupsConfig, NoLog, PersistToken, RaftGroups, RecoveredGroup};
@@ -128,7 +128,7 @@ impl Node {
             Output::Operated { ask, result } => self.operated.push((ask, result)),
             Output::Checkpoint { ask, outcome } => self.checkpoints.push((ask, outcome)),
             Output::ToSibling { .. } => unreachable!("these nodes have one loop"),
-            Output::OverBudget { .. } => {}
+            Output::OverBudget { .. } | Output::SnapshotFailed { .. } => {}
             Output::Fatal { reason } => self.fatal = Some(reason.to_string()),
         }
 
@@ -241,11 +241,11 @@ impl World {
         let mut config = GroupsConfig::new(id, self.founders.clone(), self.shards + 1);
         config.balance = self.balances_leaders;
         config.tail_age = Duration::MAX; // The groups cannot read the log.
-        let is_founder = self.founders.contains(&id);
+        let origin = if self.founders.contains(&id) { Origin::Founder } else { Origin::Newcomer };
         let found = throng_router_core::recover(
             &disk,
             self.shards,
-            is_founder,
+            origin,
             |_| None,
             |shard, _| Ok(recovered(&disk, &log, shard)),
         );

@@ -15,6 +15,8 @@ pub struct GroupsConfig {
     /// The voters that the cluster was formatted with; the same on every node. A node that joined later is not in this
     /// list, and takes part in a group only after that group's leader contacts it.
     pub voters: Vec<NodeId>,
+    /// Whether this node was a member of the cluster before it got its present disk.
+    pub has_lost_disk: bool,
     /// The number of possible groups: one per shard, plus the metadata group. It is fixed when the cluster is formatted.
     pub shards: u32,
     /// The length of one timer tick, 10 to 100 ms.
@@ -46,6 +48,7 @@ impl GroupsConfig {
         Self {
             node,
             voters,
+            has_lost_disk: false,
             shards,
             tick: Duration::from_millis(20),
             heartbeat_ticks: 2,
@@ -145,9 +148,10 @@ impl RecoveredGroup {
         Self { mark: Some(Mark::default()), ..Self::empty(shard) }
     }
 
-    /// Declares that only a split creates this group. A founding node without any record of it may have a new disk.
-    pub fn of_split(self, is_founder: bool) -> Self {
-        let is_suspect = self.is_suspect || is_founder && self.mark.is_none();
+    /// Declares that only a split or another node's message creates this group here. If the disk `may_be_new`, a missing
+    /// record does not show that the node never had a replica.
+    pub fn unborn(self, may_be_new: bool) -> Self {
+        let is_suspect = self.is_suspect || may_be_new && self.mark.is_none();
         let unborn = Mark { replica: limits::NO_REPLICA, ..Mark::default() };
         Self { mark: self.mark.or(Some(unborn)), is_suspect, ..self }
     }

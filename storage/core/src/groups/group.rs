@@ -380,6 +380,8 @@ impl Group {
     /// Handles a message from another node.
     pub(super) fn step(&mut self, mut message: RaftMessage, persists: &mut Persists) -> Result<(), Refusal> {
         self.address(&message, persists)?;
+        self.read_as_suspect(&mut message);
+        self.agree_on_start(&message);
         let waits = self.standing == Standing::Fresh;
         let settled = self.is_all_durable();
         let resetting = self.is_resetting();

@@ -79,6 +79,7 @@ pub use output::{
     ApplyConfError, Committed, ConfStep, GroupsOutput, GroupsStats, PersistToken, ProposalId,
     ProposeConfError, ProposeError, ReadId, SnapshotMeta,
 };
+pub use progress::Hindrance;
 
 use crate::entry::{PeerId, Record};
 use balance::Balance;
@@ -283,8 +284,8 @@ impl RaftGroups {
             } else if let Err(refusal) = self.change(shard, |group, persists| group.step(message, persists)) {
                 refusal.count(&mut self.stats);
                 self.pass_on_suspicion(shard);
-                if refusal == Refusal::Stranger {
-                    self.touch(shard); // The message may have changed the group.
+                if matches!(refusal, Refusal::Stranger | Refusal::Stale) {
+                    self.touch(shard); // The message may have changed the group, or have an answer.
                 }
             } else {
                 self.touch(shard);

@@ -5,7 +5,30 @@ use throng_wire::ids::{NodeId, ShardId};
 use super::RaftGroups;
 use super::balance::preferred;
 
+/// Why this node's replica of a group does not count towards majorities.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Hindrance {
+    /// It is a suspect or has no copy, and no leader reaches it.
+    NoLeader,
+    /// It is a suspect, and has asked this leader to clear it.
+    Uncleared(NodeId),
+    /// It waits for its first snapshot from this leader.
+    NoSnapshot(NodeId),
+}
+
 impl RaftGroups {
+    /// What keeps this node's replica of a group from counting, if it has one or should have one.
+    pub fn hindrance(&self, group: ShardId) -> Option<Hindrance> {
+        let group = self.group(group);
+        let lacks_copy = group.lacks_copy();
+        match group.leader() {
+            _ if !lacks_copy && !group.is_suspect() => None,
+            None => Some(Hindrance::NoLeader),
+            Some(leader) if group.is_suspect() => Some(Hindrance::Uncleared(leader)),
+            Some(leader) => Some(Hindrance::NoSnapshot(leader)),
+        }
+    }
+
     /// The index of the newest entry in this node's log of the shard.
     pub fn last_index(&self, shard: ShardId) -> u64 {
         self.group(shard).last_index()

@@ -9,7 +9,7 @@ use bytes::Bytes;
 use throng_base::{Beat, Instant, Key, Rng};
 use throng_gateway_core::{Claims, Gateway, GatewayConfig, Output as GatewayOutput};
 use throng_router_core::limits::COMMIT_DELAY;
-use throng_router_core::{Applied, Output, Recovered, Router, RouterConfig, recover};
+use throng_router_core::{Applied, Origin, Output, Recovered, Router, RouterConfig, recover};
 use throng_storage_core::groups::{GroupsConfig, RaftGroups};
 use throng_storage_core::log::{Job, LogId};
 use throng_storage_core::state::{MemState, Rows, StateError, StateRead, StateWrite, Table};
@@ -120,7 +120,8 @@ impl Node {
         log.recover().expect("the log is empty");
         let read = |shard, at: Applied| Ok(log.recovered(shard, at.index, at.term));
         let Recovered { groups, replicas, .. } =
-            recover(&store, SHARDS, true, |shard| log.mark(shard), read).expect("the state is empty");
+            recover(&store, SHARDS, Origin::Founder, |shard| log.mark(shard), read)
+                .expect("the state is empty");
         let config = GroupsConfig::new(id, (0..NODES).map(id_of).collect(), SHARDS + 1);
         let groups = RaftGroups::new(config, id.0, now, groups, Box::new(log.reader())).expect("valid");
         let mut config = RouterConfig::new(id, SHARDS, Epoch(1), [0; 16]);

@@ -1,13 +1,16 @@
 //! Changes the members of groups: replicas are added, promoted, demoted and removed, one at a time or several at
 //! once.
 
+use core::time::Duration;
+
+use throng_router_core::Admission;
 use throng_router_core::meta::{Meta, MetaCommand, NodeState};
 use throng_storage_core::entry::{Conf, PeerId};
 use throng_storage_core::groups::ConfStep;
 use throng_wire::{NodeId, ShardId};
 
 use super::{Event, World};
-use crate::node::registration;
+use crate::node::{Process, registration};
 
 /// Maximum number of members in a group.
 const MEMBERS_MAX: usize = 5;
@@ -25,6 +28,7 @@ impl World {
             return;
         }
         self.next_trouble(self.scenario.plan.change_every, Event::Change);
+        self.maybe_empty_soon(100_000);
         if self.rng.chance(500_000) {
             self.command_some_node();
         } else {
@@ -47,7 +51,8 @@ impl World {
 
     fn draw_command(&mut self) -> Option<MetaCommand> {
         let ids = self.ids.clone();
-        Some(match self.rng.below(5) {
+        Some(match self.rng.below(7) {
+            5 | 6 => self.next_step_of_leaving()?,
             0 | 4 => {
                 let spares: Vec<NodeId> = ids[self.scenario.nodes..].to_vec();
                 let id = self.pick(&spares)?;
@@ -71,6 +76,51 @@ impl World {
                 MetaCommand::SetReplicas { shard, nodes }
             }
         })
+    }
+
+    /// The next command with which `throng cluster leave` removes a founder. Once it has left, its process ends.
+    fn next_step_of_leaving(&mut self) -> Option<MetaCommand> {
+        let meta = self.newest_registry()?;
+        // Three voters have to stay, so that the victim remains a minority.
+        if self.leaver.is_none() && meta.members().filter(|node| node.state == NodeState::Active).count() > 3
+        {
+            let founders: Vec<usize> =
+                (0..self.scenario.nodes).filter(|node| self.victim != Some(*node)).collect();
+            self.leaver = self.pick(&founders);
+        }
+        let leaver = self.leaver?;
+        let node = self.ids[leaver];
+        match meta.node(node)?.state {
+            NodeState::Joining | NodeState::Active => {
+                Some(MetaCommand::SetState { node, state: NodeState::Leaving })
+            }
+            NodeState::Leaving if meta.shards_of(node).next().is_some() => {
+                Some(MetaCommand::Balance { replicas: 3 })
+            }
+            NodeState::Leaving if self.has_vote(leaver) => None,
+            NodeState::Leaving => Some(MetaCommand::SetState { node, state: NodeState::Gone }),
+            NodeState::Gone => None,
+        }
+    }
+
+    /// Whether any node counts on the vote of this one in some group. A node that is down may.
+    fn has_vote(&self, node: usize) -> bool {
+        let votes = |process: &Process| {
+            let mut confs = (0..=self.scenario.shards).map(|shard| process.routers.conf(ShardId(shard)));
+            confs.any(|conf| conf.all_voters().any(|peer| place(peer) == node))
+        };
+        self.nodes.iter().any(|other| other.process.as_ref().is_none_or(votes))
+    }
+
+    /// Stops the founder that was leaving, once a node has applied that it is gone.
+    pub(crate) fn stop_departed(&mut self, witness: usize) {
+        let Some(leaver) = self.leaver.filter(|leaver| !self.nodes[*leaver].is_refused) else { return };
+        let members = self.nodes[witness].process.as_ref().map(|process| &process.members);
+        if members.is_some_and(|members| members.admission(self.ids[leaver]) == Admission::Departed) {
+            self.nodes[leaver].is_refused = true;
+            self.faults.departures += 1;
+            self.after(Duration::ZERO, Event::Depart { node: leaver });
+        }
     }
 
     /// Asks the leader of a random group for a random change.

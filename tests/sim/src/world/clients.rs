@@ -13,6 +13,7 @@ use throng_wire::{
 
 use super::editing::content_of;
 use super::links::STREAM_DELAY_MAX;
+use super::push::SLEEPER_GROUPS_MAX;
 use super::{Event, World};
 use crate::actor::{Asked, Connection, Guest, GuestState, node_of};
 use crate::check::{Change, Content, What};
@@ -43,7 +44,8 @@ impl World {
     pub(crate) fn create(&mut self, number: usize) {
         let (channel, members, _) = self.channels[number].clone();
         let others = members[1..].iter().map(|actor| self.actors[*actor].user);
-        let users: Vec<UserId> = others.chain([self.sleeper.user]).collect();
+        let sleeper = (number < SLEEPER_GROUPS_MAX).then_some(self.sleeper.user);
+        let users: Vec<UserId> = others.chain(sleeper).collect();
         let creator = members[0];
         let request = Op::Create(Create { channel, class: ChannelClass::Group, members: users });
         self.ask(creator, request, Asked::Create(number));
@@ -108,7 +110,8 @@ impl World {
         let mut to_server = Ordered::default();
         let at = to_server.arrival(self.now, STREAM_DELAY_MAX, &mut self.rng);
         let to_client = Ordered::default();
-        self.actors[actor].connection = Some(Connection { id, node, session: None, to_server, to_client });
+        self.actors[actor].connection =
+            Some(Connection { id, node, session: None, is_stalled: false, to_server, to_client });
         self.at(at, Event::Accept { actor, connection: id });
     }
 

@@ -313,6 +313,8 @@ impl World {
     pub(crate) fn collect_counters(&mut self, node: usize) {
         let open = std::mem::take(&mut self.nodes[node].offers);
         self.faults.snapshots_failed += open.values().filter(|is_done| !**is_done).count() as u64;
+        self.faults.drops +=
+            self.nodes[node].process.as_ref().map_or(0, |it| it.gateway.counters().deliveries_dropped);
         for router in self.nodes[node].process.iter().flat_map(|process| &process.routers.all) {
             let stats = router.groups().stats();
             self.faults.snapshots_restored += stats.snapshots_taken;

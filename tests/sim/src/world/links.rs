@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use bytes::BytesMut;
-use throng_router_core::PeerMessage;
+use throng_router_core::{Admission, PeerMessage};
 use throng_wire::PeerFrame;
 use throng_wire::link::{GatewayId, ToGateway, ToRouter};
 
@@ -61,6 +61,9 @@ impl World {
             self.faults.partitioned += 1;
             return;
         }
+        if !self.dials(from, to) && !self.dials(to, from) {
+            return;
+        }
         if let PeerMessage::Snapshot(message) = &message {
             self.note_answer(from, to, message);
         }
@@ -71,6 +74,26 @@ impl World {
             process.routers.handle_peer(now, sender, message);
             self.pump_node(to);
         }
+    }
+
+    /// Whether a node knows another one and is admitted by it, which then dials back. A node that has ended had such a link.
+    fn dials(&mut self, from: usize, to: usize) -> bool {
+        let caller = self.nodes[from].process.as_ref();
+        let knows = caller.is_none_or(|it| it.members.admission(self.ids[to]) == Admission::Member);
+        knows
+            && self.nodes[to].process.as_mut().is_some_and(|process| {
+                let is_current = process.routers.all[0].has_current_registry();
+                process.members.admit(self.ids[from], is_current) == Admission::Member
+            })
+    }
+
+    /// Handles a loop's list of nodes. The first loop admits the links, and its list is the newest.
+    pub(crate) fn registry_changed(&mut self, node: usize) {
+        if let Some(process) = &mut self.nodes[node].process {
+            let first = &process.routers.all[0];
+            process.members.handle_registry(first.nodes().into_iter().map(|(id, _)| id), first.last_node());
+        }
+        self.stop_departed(node);
     }
 
     pub(crate) fn try_link_soon(&mut self, gateway: usize, router: usize) {

@@ -134,8 +134,11 @@ impl World {
             RouterOutput::ToPeer { node: to, message } => self.peer_send(node, to.0 as usize - 1, message),
             RouterOutput::ToSibling { to, message } => self.pass_to_sibling(node, to, message),
             RouterOutput::ToGateway { gateway, message } => self.router_to_gateway(node, gateway, message),
-            // All nodes are already linked, and no caller waits for the results of commands.
-            RouterOutput::Nodes { .. } | RouterOutput::MetaDone { .. } | RouterOutput::OverBudget { .. } => {}
+            RouterOutput::Nodes { .. } => self.registry_changed(node),
+            // No caller waits for the results of commands, and there is no log.
+            RouterOutput::MetaDone { .. }
+            | RouterOutput::OverBudget { .. }
+            | RouterOutput::SnapshotFailed { .. } => {}
             // The node exits next.
             RouterOutput::Fatal { .. } if self.nodes[node].disk.log.is_unreadable() => {}
             RouterOutput::Fatal { reason } => {
@@ -205,7 +208,13 @@ impl World {
         }
     }
 
-    fn server_sends(&mut self, node: usize, session: Key) {
+    pub(crate) fn server_sends(&mut self, node: usize, session: Key) {
+        let is_stalled = |&(actor, id): &(usize, u64)| {
+            self.actors[actor].connection.as_ref().is_some_and(|it| it.id == id && it.is_stalled)
+        };
+        if self.sessions[node].get(&session).is_some_and(is_stalled) {
+            return;
+        }
         let now = self.nodes[node].local(self.now);
         let mut bytes = Vec::new();
         if let Some(process) = &mut self.nodes[node].process {

@@ -1,4 +1,4 @@
-//! Push notifications: one user is a member of all groups, has a push subscription and never connects. After the last
+//! Push notifications: one user is a member of the groups, has a push subscription and never connects. After the last
 //! fault, that user must have been notified of the newest message of each group that no one has asked to delete.
 
 use core::time::Duration;
@@ -17,6 +17,9 @@ const AGAIN: Duration = Duration::from_millis(500);
 
 /// Rate at which the push service has no room for a notification, per million, until the last fault.
 const BUSY: u32 = 200_000;
+
+/// The groups that the user is in. With more, the oldest open notifications would be dropped.
+pub(super) const SLEEPER_GROUPS_MAX: usize = throng_router_core::limits::PUSH_OPEN_PER_USER_MAX;
 
 /// The user who never connects.
 pub(crate) struct Sleeper {
@@ -90,12 +93,13 @@ impl World {
             return self.after(AGAIN, Event::Subscribe);
         }
         let change = FlagChange::Notify(NotifyLevel::Every);
-        for (number, (channel, ..)) in self.channels.clone().into_iter().enumerate() {
+        for (number, (channel, ..)) in self.channels.clone().into_iter().take(SLEEPER_GROUPS_MAX).enumerate()
+        {
             if !self.sleeper.follows.contains(&channel) {
                 self.sleeper_asks(1 + number as u64, Op::Flag(Flag { channel, change }));
             }
         }
-        if self.sleeper.follows.len() < self.channels.len() {
+        if self.sleeper.follows.len() < self.channels.len().min(SLEEPER_GROUPS_MAX) {
             self.after(AGAIN, Event::Subscribe);
         }
     }

@@ -24,6 +24,7 @@ impl World {
         let groups = self.scenario.shards >> if self.calm { 0 } else { self.rng.below(4) };
         let ticket = self.rng.next_u64() >> 1;
         self.faults.group_splits += 1;
+        self.maybe_empty_soon(500_000);
         self.report(node, self.nodes[node].life, |routers, now| {
             routers.all[0].handle_meta(now, ticket, &MetaCommand::Split { groups });
         });
@@ -39,7 +40,7 @@ impl World {
 
     /// Finds shards that have no leader, or still share a group. Splits wait for a node that never starts again.
     pub(crate) fn unsplit(&self) -> Vec<String> {
-        let may_wait = self.nodes.iter().any(|node| node.is_refused);
+        let may_wait = self.lacks_member();
         let is_done = |shard: &ShardId| {
             let leader = self.server_of(*shard).and_then(|node| self.nodes[node].process.as_ref());
             leader.is_some_and(|process| may_wait || process.routers.of(*shard).group_of(*shard) == *shard)

@@ -82,6 +82,10 @@ impl Trace {
             Event::Install { node, version } => (33, *node as u64, u64::from(*version)),
             Event::Holder { actor } => (44, *actor as u64, 0),
             Event::Split => (43, 0, 0),
+            Event::Empty { .. } => (46, 0, 0),
+            Event::Depart { node } => (49, *node as u64, 0),
+            Event::Stall => (47, 0, 0),
+            Event::Resume { actor, connection } => (48, *actor as u64, *connection),
             Event::Hold => (34, 0, 0),
             Event::Full => (35, 0, 0),
             Event::Purge => (3, 0, 0),
@@ -133,7 +137,7 @@ impl Trace {
     }
 }
 
-const KINDS: [&str; 46] = [
+const KINDS: [&str; 50] = [
     "node timer",
     "actor timer",
     "written",
@@ -180,6 +184,10 @@ const KINDS: [&str; 46] = [
     "split",
     "holder",
     "visible",
+    "empty",
+    "stall",
+    "resume",
+    "depart",
 ];
 
 /// The first difference between two traces: its position and the two lines. A line is `None` if its trace has ended

@@ -20,6 +20,8 @@ impl World {
         self.next_trouble(plan.change_every, Event::Change);
         self.next_trouble(plan.full_every, Event::Full);
         self.next_trouble(plan.purge_every, Event::Purge);
+        self.next_trouble(plan.empty_every, Event::Empty { is_regular: true });
+        self.next_trouble(plan.stall_every, Event::Stall);
         self.schedule_holds();
         self.schedule_split();
     }
@@ -118,8 +120,14 @@ impl World {
         })
     }
 
-    /// Whether a disk may be damaged. For the same reason as above, no other node may be in doubt at that time.
+    /// Whether a disk may be damaged.
     pub(crate) fn may_damage(&self, node: usize) -> bool {
+        self.scenario.plan.damage && self.may_lose_data(node)
+    }
+
+    /// Whether a node may lose synced data. For the same reason as above, no other node may be in doubt at that time: the
+    /// two would be a majority.
+    pub(crate) fn may_lose_data(&self, node: usize) -> bool {
         let is_in_doubt = |(number, other): (usize, &crate::node::Node)| {
             let has_suspects = other.process.as_ref().is_some_and(|process| {
                 (0..=self.scenario.shards)
@@ -132,16 +140,9 @@ impl World {
         self.victim == Some(node) && !self.calm && !self.nodes.iter().enumerate().any(is_in_doubt)
     }
 
-    /// Flips bits on the disk that has such faults, or replaces the disk.
+    /// Flips bits on the disk that has such faults.
     fn damage(&mut self, node: usize) {
-        if !self.may_damage(node) || !self.rng.chance(self.scenario.plan.flip) {
-            return;
-        }
-        // If members change, a founding node may have been replaced, and would not know that with an empty disk.
-        if self.scenario.plan.change_every.is_zero() && self.rng.chance(200_000) {
-            self.nodes[node].replace_disk(self.scenario.shards, &mut self.rng);
-            self.faults.new_disks += 1;
-        } else {
+        if self.may_damage(node) && self.rng.chance(self.scenario.plan.flip) {
             self.flip(node);
         }
     }
@@ -180,7 +181,7 @@ impl World {
             Event::Peer { to, .. } => *to,
             Event::ToRouter { router, .. } => *router,
             Event::ToGateway { gateway, .. } => *gateway,
-            Event::Accept { actor, .. } | Event::ToServer { actor, .. } => {
+            Event::Accept { actor, .. } | Event::ToServer { actor, .. } | Event::Resume { actor, .. } => {
                 self.actors[*actor].connection.as_ref()?.node
             }
             _ => return None,

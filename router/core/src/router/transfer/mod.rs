@@ -28,7 +28,7 @@ use crate::layout::Layout;
 use crate::limits::{SNAPSHOT_IDLE_MAX, SNAPSHOTS_IN_MAX, SNAPSHOTS_OUT_MAX};
 use crate::loops::{PeerMessage, ticket};
 use crate::machines::{AppliedRow, StoredCopy};
-use crate::snapshot::Import;
+use crate::snapshot::{BadSnapshot, Import};
 
 use receive::Receiving;
 use send::Sending;
@@ -133,7 +133,7 @@ impl<S: StateRead> Router<S> {
                     self.close_view(view.0); // no longer needed
                 }
             }
-            _ => self.end_outgoing(view.0, false),
+            _ => self.end_outgoing(view.0, Err("the sender has not written its state yet")),
         }
     }
 
@@ -157,7 +157,7 @@ impl<S: StateRead> Router<S> {
     /// Handles the loss of a view: the state store could not be read, or the view was open for too long.
     pub fn handle_view_lost(&mut self, now: Instant, view: ViewId) {
         self.advance(now);
-        self.end_outgoing(view.0, false);
+        self.end_outgoing(view.0, Err("the sender cannot read its state"));
     }
 
     /// Starts sending a snapshot whose view is open and for which raft has created its message.
@@ -177,7 +177,9 @@ impl<S: StateRead> Router<S> {
         match &outgoing.stage {
             SendState::Ready { meta: Some(prepared), .. } if *prepared == meta => {}
             // The view is of another snapshot, or this one is already being sent.
-            SendState::Ready { .. } | SendState::Sending(_) => return self.end_outgoing(stream, false),
+            SendState::Ready { .. } | SendState::Sending(_) => {
+                return self.end_outgoing(stream, Err("a newer one replaces it"));
+            }
         }
         let message = Box::new(message);
         let conf = Box::new(conf_to_wire(meta.conf));
@@ -253,6 +255,12 @@ impl<S: StateRead> Router<S> {
         if !has_room || !self.groups.wants_snapshot(&message) {
             self.groups.decline_snapshot(self.now, &message);
             self.notify(node, SnapshotMessage::Refuse { stream });
+            let reason = if has_room {
+                "the replica is a suspect, or does not need it"
+            } else {
+                "the receiver is busy with others"
+            };
+            self.output(Output::SnapshotFailed { node, reason });
             return Ok(());
         }
         let replica = self.transfers.next_replica;
@@ -298,7 +306,7 @@ impl<S: StateRead> Router<S> {
                 None => return,
                 Some(send::Step::Send(message)) => self.notify(node, message),
                 Some(send::Step::Read) => self.output(Output::ReadView { view: ViewId(stream) }),
-                Some(send::Step::Ended(ok)) => return self.end_outgoing(stream, ok),
+                Some(send::Step::Ended(end)) => return self.end_outgoing(stream, end),
             }
         }
     }
@@ -308,10 +316,13 @@ impl<S: StateRead> Router<S> {
         self.output(Output::CloseView { view: ViewId(stream) });
     }
 
-    fn end_outgoing(&mut self, stream: u64, ok: bool) {
+    fn end_outgoing(&mut self, stream: u64, end: Result<(), &'static str>) {
         if let Some(Outgoing { shard, peer, .. }) = self.transfers.outgoing.remove(&stream) {
             self.output(Output::CloseView { view: ViewId(stream) });
-            self.groups.snapshot_sent(self.now, shard, peer, ok);
+            self.groups.snapshot_sent(self.now, shard, peer, end.is_ok());
+            if let Err(reason) = end {
+                self.output(Output::SnapshotFailed { node: peer.node(), reason });
+            }
         }
     }
 
@@ -327,7 +338,10 @@ impl<S: StateRead> Router<S> {
                 Some(receive::Step::Flush) => self.import(stream, Vec::new(), true),
                 Some(receive::Step::Complete) => self.received(stream),
                 // The sender is notified, and raft asks again.
-                Some(receive::Step::Failed(_)) => self.drop_incoming(stream),
+                Some(receive::Step::Failed(BadSnapshot(reason))) => {
+                    self.drop_incoming(stream);
+                    self.output(Output::SnapshotFailed { node, reason });
+                }
             }
         }
     }
@@ -351,6 +365,10 @@ impl<S: StateRead> Router<S> {
             self.drop_stalled(shard);
         } else {
             self.drop_import(&import);
+            self.output(Output::SnapshotFailed {
+                node,
+                reason: "it is outdated, or its group has yet to split",
+            });
         }
         self.notify(node, SnapshotMessage::Done { stream, ok: taken });
     }
@@ -374,7 +392,9 @@ impl<S: StateRead> Router<S> {
         let outgoing: Vec<u64> = self.transfers.outgoing.keys().copied().collect();
         for stream in outgoing {
             match self.transfers.outgoing.get_mut(&stream).map(|outgoing| &mut outgoing.stage) {
-                Some(SendState::Ready { until, .. }) if *until <= now => self.end_outgoing(stream, false),
+                Some(SendState::Ready { until, .. }) if *until <= now => {
+                    self.end_outgoing(stream, Err("the sender could not open its state in time"))
+                }
                 Some(SendState::Sending(sending)) => {
                     sending.handle_timeout(now);
                     self.step_outgoing(stream);

@@ -21,8 +21,8 @@ pub(super) enum Step {
     Send(SnapshotMessage),
     /// Read the next chunk of the view.
     Read,
-    /// The transfer has ended; true if the receiver has the complete snapshot.
-    Ended(bool),
+    /// The transfer has ended, with the reason if the receiver does not have the complete snapshot.
+    Ended(Result<(), &'static str>),
 }
 
 /// A chunk that was read and is not acknowledged yet.
@@ -79,8 +79,10 @@ impl Sending {
         match *message {
             SnapshotMessage::Accept { next, .. } => self.accepted(now, next),
             SnapshotMessage::Ack { next, .. } => self.acknowledged(now, next),
-            SnapshotMessage::Done { ok, .. } => self.steps.push_back(Step::Ended(ok)),
-            SnapshotMessage::Refuse { .. } => self.steps.push_back(Step::Ended(false)),
+            SnapshotMessage::Done { ok: true, .. } => self.steps.push_back(Step::Ended(Ok(()))),
+            SnapshotMessage::Done { ok: false, .. } | SnapshotMessage::Refuse { .. } => {
+                self.fail("the receiver has refused it, and logs why");
+            }
             // Only senders send these messages.
             SnapshotMessage::Offer { .. } | SnapshotMessage::Chunk { .. } => {}
         }
@@ -99,7 +101,7 @@ impl Sending {
     /// Repeats an unanswered offer, and abandons a transfer without progress.
     pub(super) fn handle_timeout(&mut self, now: Instant) {
         if now.since(self.progress_at) >= SNAPSHOT_IDLE_MAX {
-            self.steps.push_back(Step::Ended(false));
+            self.fail("the receiver does not answer");
         } else if now.since(self.offered_at.max(self.progress_at)) >= SNAPSHOT_OFFER_AGAIN {
             self.offered_at = now;
             self.is_accepted = false;
@@ -116,13 +118,17 @@ impl Sending {
         self.steps.pop_front()
     }
 
+    fn fail(&mut self, reason: &'static str) {
+        self.steps.push_back(Step::Ended(Err(reason)));
+    }
+
     /// Continues from chunk `next`, as the receiver requests. If that chunk is no longer available, the stream ends.
     fn accepted(&mut self, now: Instant, next: u64) {
         if self.is_accepted && next < self.first {
             return; // a delayed answer to an earlier offer: a receiver that starts over answers a new one
         }
         if next < self.first || next > self.first + self.window.len() as u64 {
-            return self.steps.push_back(Step::Ended(false));
+            return self.fail("the receiver has started over");
         }
         self.acknowledged(now, next);
         self.is_accepted = true;

@@ -95,7 +95,7 @@ impl Pair {
                     self.cursor = chunk.next;
                     self.sending.handle_read(chunk.rows, chunk.digest);
                 }
-                send::Step::Ended(ok) => self.ended = self.ended.or(Some(ok)),
+                send::Step::Ended(end) => self.ended = self.ended.or(Some(end.is_ok())),
             }
         }
         let Some(receiving) = &mut self.receiving else { return };

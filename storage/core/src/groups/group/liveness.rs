@@ -16,6 +16,11 @@ impl Group {
         if self.standing == Standing::Fresh {
             // It never campaigns, but after a missed split its vote may be needed, so the leader's lease has to end.
             self.raw.raft.election_elapsed += 1;
+            let raft = &mut self.raw.raft;
+            if raft.leader_id != raft::INVALID_ID && raft.election_elapsed > 2 * raft.election_timeout() {
+                raft.leader_id = raft::INVALID_ID;
+                return (false, true);
+            }
         }
         if self.standing != Standing::Member || self.lineage.is_carried {
             return (false, false);

@@ -15,6 +15,7 @@
 
 use std::collections::VecDeque;
 
+use bytes::Bytes;
 use raft::eraftpb::{Message, MessageType};
 use raft::{Ready, SnapshotStatus};
 use throng_base::Instant;
@@ -28,6 +29,9 @@ use crate::groups::guard::{self, Refusal};
 use crate::groups::limits;
 use crate::groups::output::{GroupsOutput, SnapshotMeta};
 use crate::groups::persists::Persists;
+
+/// The context of a rejection by which a replica asks for a snapshot in place of entry 1.
+const NO_START: &[u8] = b"throng: no start";
 
 /// A snapshot that is being sent to a member.
 #[derive(Clone, Copy, Debug)]
@@ -57,6 +61,32 @@ impl Transfer {
 }
 
 impl Group {
+    /// A founder that has lost its disk does not know the members from which entry 1 starts, although its id suggests that.
+    /// It answers that entry with [`NO_START`], and the leader sends a snapshot instead.
+    pub(super) fn agree_on_start(&mut self, message: &RaftMessage) {
+        let raft = &mut self.raw.raft;
+        match convert::message_kind(message.kind) {
+            Some(MessageType::MsgAppend)
+                if message.index == 0 && self.standing == Standing::Fresh && message.term == raft.term =>
+            {
+                raft.msgs.push(Message {
+                    msg_type: MessageType::MsgAppendResponse,
+                    from: message.to,
+                    to: message.from,
+                    term: raft.term,
+                    reject: true,
+                    context: Bytes::from_static(NO_START),
+                    ..Default::default()
+                });
+            }
+            // Before the first entry is applied, there is no snapshot, and the other voters need the log.
+            Some(MessageType::MsgAppendResponse) if message.context == NO_START && self.applied > 0 => {
+                raft.mut_store().hides_start = true;
+            }
+            _ => {}
+        }
+    }
+
     /// Requests the snapshots that raft asked for in this turn.
     pub(super) fn begin_transfers(&mut self, now: Instant, outputs: &mut VecDeque<GroupsOutput>) {
         let wanted = self.raw.mut_store().take_wanted();

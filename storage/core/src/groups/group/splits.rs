@@ -26,7 +26,7 @@ pub(in crate::groups) struct Lineage {
     pub(in crate::groups) is_carried: bool,
     /// Whether the log may not be replaced.
     pub(in crate::groups) is_pinned: bool,
-    /// Whether this unborn group will begin as a suspect.
+    /// Whether the next replica of this passive group will begin as a suspect.
     pub(super) begins_as_suspect: bool,
     /// A change that is not yet recorded for the unborn groups of the carried shards.
     pub(super) change: Option<SuspicionChange>,
@@ -54,7 +54,7 @@ pub(in crate::groups) struct Parent {
 }
 
 impl Group {
-    /// Whether only a split can create this group, and this node has never had a replica of it.
+    /// Whether this node has no record of a replica of this group, and was not formatted with one.
     pub(in crate::groups) fn is_unborn(&self) -> bool {
         self.members.peer() == PeerId::NONE && self.members.replica() == NO_REPLICA
     }

@@ -70,9 +70,10 @@ impl Group {
         // A leader has applied the entry that added this replica. Other senders cannot know the new id.
         let leads =
             matches!(kind, MessageType::MsgAppend | MessageType::MsgHeartbeat | MessageType::MsgSnapshot);
-        // A voter that has missed a split is a member from the beginning, and may be needed to elect a leader.
-        let has_missed_split = self.is_unborn() && to.node() == self.kit.config.node;
-        if !(leads && self.is_newer(to) || has_missed_split) {
+        // A voter that has missed a split, or lost its disk, is a member already, and may be needed to elect a leader.
+        let is_forgotten =
+            self.is_unborn() && to.node() == self.kit.config.node || self.is_doubtful() && self.is_newer(to);
+        if !(leads && self.is_newer(to) || is_forgotten) {
             return Err(Refusal::Stranger);
         }
         if self.lineage.is_pinned {
@@ -80,6 +81,11 @@ impl Group {
         }
         self.become_fresh(to, persists);
         Ok(())
+    }
+
+    /// Whether this node may have forgotten votes or entries in this group, under any id.
+    fn is_doubtful(&self) -> bool {
+        self.is_suspect() || self.standing == Standing::Passive && self.lineage.begins_as_suspect
     }
 
     /// Whether an id belongs to a newer replica of this node than the current one.
@@ -143,9 +149,16 @@ impl Group {
     /// this replica's own applied state, or to which the metadata assigns the group.
     fn handle_removal(&mut self, from: NodeId, persists: &mut Persists) {
         let is_known = !self.members.on(from).is_empty() || self.assigned.contains(&from);
-        if is_known && self.standing == Standing::Member && !self.is_resetting() && !self.lineage.is_pinned {
+        if is_known && self.standing != Standing::Passive && !self.is_resetting() && !self.lineage.is_pinned {
             self.become_passive(persists);
         }
+    }
+
+    /// Whether this node waits for a copy: it has an id without one, or has lost a group that is assigned to it.
+    pub(in crate::groups) fn lacks_copy(&self) -> bool {
+        let is_assigned = self.assigned.contains(&self.kit.config.node);
+        self.standing == Standing::Fresh
+            || self.kit.config.has_lost_disk && self.standing == Standing::Passive && is_assigned
     }
 
     pub(in crate::groups) fn assign(&mut self, nodes: &[NodeId]) {
@@ -157,7 +170,7 @@ impl Group {
     /// ids are unknown, so each stands for its node's first replica.
     pub(super) fn successors_to_ask(&mut self) -> Vec<PeerId> {
         let is_orphan = self.raw.raft.leader_id == INVALID_ID
-            && self.standing == Standing::Member
+            && self.standing != Standing::Passive
             && !self.assigned.contains(&self.kit.config.node);
         self.orphan_ticks = if is_orphan { self.orphan_ticks + 1 } else { 0 };
         if self.orphan_ticks < limits::LEARNER_PATIENCE * self.kit.config.election_ticks
@@ -171,7 +184,7 @@ impl Group {
 
     /// Becomes a new member without history.
     fn become_fresh(&mut self, peer: PeerId, persists: &mut Persists) {
-        let is_suspect = self.is_unborn() && self.lineage.begins_as_suspect;
+        let is_suspect = self.is_doubtful();
         let mark =
             Mark { peer: peer.0, replica: limits::NO_REPLICA, reset: true, is_suspect, ..Mark::default() };
         self.standing = Standing::Fresh;
@@ -181,8 +194,10 @@ impl Group {
         }
     }
 
-    /// Stops being a member. The id stays on record so that it is never reused.
+    /// Stops being a member. The id stays on record so that it is never reused. A suspicion stays too: the node may have
+    /// forgotten a newer replica.
     pub(super) fn become_passive(&mut self, persists: &mut Persists) {
+        self.lineage.begins_as_suspect = self.is_suspect();
         let peer = self.members.peer().0;
         // No entries follow, so the exact index does not matter. It must not be 0, which would mean a new replica.
         let mark = Mark {
@@ -192,7 +207,7 @@ impl Group {
             replica: limits::NO_REPLICA,
             conf: Conf::default(),
             reset: true,
-            is_suspect: false,
+            is_suspect: self.is_suspect(),
         };
         self.standing = Standing::Passive;
         self.left = (mark.index, mark.term);

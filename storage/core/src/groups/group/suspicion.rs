@@ -13,7 +13,8 @@
 //!
 //! A suspect's votes carry the random number of its current life. They count only if *all* voters grant theirs. This
 //! lets a group elect a leader after all of its voters lost power at once, and that leader then clears the suspects
-//! that voted for it.
+//! that voted for it. That does not apply if a majority has lost its disks, because it may have committed entries that
+//! no other voter has.
 
 use std::collections::BTreeMap;
 
@@ -38,6 +39,9 @@ use crate::groups::persists::Persists;
 const CLEAR_REQUEST: u32 = 1_002;
 const RELEASE: u32 = 1_003;
 
+/// A bit of a suspect's life.
+const HAS_LOG: u64 = 1;
+
 /// The messages between suspects and leaders.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::groups) enum ClearMessage {
@@ -61,7 +65,8 @@ impl ClearMessage {
 /// The state of a replica that is a suspect.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Suspicion {
-    /// Identifies everything sent since this replica last became a suspect. It is not 0 and has at most 63 bits.
+    /// Identifies everything sent since this replica last became a suspect. It is not 0 and has at most 63 bits. It lacks
+    /// [`HAS_LOG`] if the replica knows that it has lost its whole log.
     life: u64,
     /// Whether the suspicion is recorded in the log.
     is_noted: bool,
@@ -108,8 +113,8 @@ impl Group {
         if (is_suspect || is_noted) && self.standing != Standing::Passive {
             self.suspect(is_noted);
         }
-        if self.is_unborn() {
-            self.lineage.begins_as_suspect = is_suspect || is_noted;
+        if self.standing == Standing::Passive {
+            self.lineage.begins_as_suspect = is_suspect && self.is_unborn() || is_noted;
             self.origin.is_suspect = is_noted;
         }
         self
@@ -121,7 +126,8 @@ impl Group {
         }
         self.clearances.suspects += 1;
         let mut rng = Rng::new(self.kit.life).fork(u64::from(self.shard.0)).fork(self.clearances.suspects);
-        let life = rng.fork(self.kit.config.node.0).next_u64() >> 1 | 1;
+        let has_log = !self.kit.config.has_lost_disk || self.last_index() > 0;
+        let life = (rng.fork(self.kit.config.node.0).next_u64() >> 2 | 1) << 1 | u64::from(has_log);
         self.suspicion = Some(Suspicion { life, is_noted, elapsed: 0 });
         self.lineage.change = Some(SuspicionChange::Suspected);
         self.touched();
@@ -186,6 +192,23 @@ impl Group {
     }
 
     // The suspect's side.
+
+    /// Adjusts a message to what this replica may have lost, and learns from it how much that is.
+    pub(super) fn read_as_suspect(&mut self, message: &mut RaftMessage) {
+        let Some(suspicion) = &mut self.suspicion else { return };
+        match convert::message_kind(message.kind) {
+            // The commit index relies on acknowledgements from before the loss. The rest of the heartbeat is true, and
+            // may be the only way to find the leader: a replica without a log knows no members that it could ask.
+            Some(MessageType::MsgHeartbeat) if !is_planted(Bug::SuspectIgnoresLeader) => message.commit = 0,
+            // The first leader needed the votes of all founders, so a replica that has seen no term has forgotten one.
+            Some(MessageType::MsgRequestPreVote)
+                if message.index > 0 && self.raw.raft.term == 0 && self.standing == Standing::Member =>
+            {
+                suspicion.life &= !HAS_LOG;
+            }
+            _ => {}
+        }
+    }
 
     /// Filters what raft sent after the first `said` messages. A suspect's acknowledgements and heartbeat answers are
     /// dropped, and its votes are marked.
@@ -447,7 +470,7 @@ impl Group {
         }
         self.ballot.grants.insert(message.from, message.suspect);
         let by_suspects = self.is_suspect() || self.ballot.grants.values().any(|life| *life != 0);
-        if by_suspects && self.is_unanimous() {
+        if by_suspects && self.is_unanimous() && !self.is_majority_lost() {
             self.win(is_pre);
             return false;
         }
@@ -457,6 +480,16 @@ impl Group {
     fn is_unanimous(&self) -> bool {
         let me = self.members.peer().0;
         self.members.conf().all_voters().all(|voter| voter == me || self.ballot.grants.contains_key(&voter))
+    }
+
+    /// Whether the voters that have lost their logs could have committed an entry among themselves.
+    fn is_majority_lost(&self) -> bool {
+        let conf = self.members.conf();
+        let has_lost_log = |voter: &&u64| {
+            self.ballot.grants.get(voter).is_some_and(|life| *life != 0 && life & HAS_LOG == 0)
+        };
+        let is_lost = |voters: &[u64]| 2 * voters.iter().filter(has_lost_log).count() > voters.len();
+        is_lost(&conf.voters) || is_lost(&conf.voters_outgoing)
     }
 
     /// Passes the votes to raft after all voters have granted theirs.

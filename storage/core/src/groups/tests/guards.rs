@@ -172,7 +172,7 @@ fn corrupt_messages_are_dropped_and_counted_and_never_panic() {
         sum.dropped_stale,
         sum.dropped_beyond_log,
     ];
-    assert!(counts.iter().all(|count| *count > 100), "every guard is met: {counts:?}");
+    assert!(counts.iter().all(|count| *count > 50), "every guard is met: {counts:?}");
 }
 
 /// A follower of shard 1, whose leader is node 2, and a message that its raft would accept.

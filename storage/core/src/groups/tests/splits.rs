@@ -15,7 +15,7 @@ const CHILD: ShardId = ShardId(1);
 
 /// Node 1 of three, with this record of the unborn group.
 fn start(mark: Option<Mark>) -> RaftGroups {
-    let unborn = RecoveredGroup { mark, ..RecoveredGroup::empty(CHILD) }.of_split(true);
+    let unborn = RecoveredGroup { mark, ..RecoveredGroup::empty(CHILD) }.unborn(true);
     let config = GroupsConfig::new(NodeId(1), [1, 2, 3].map(NodeId).into(), 2);
     let found = vec![RecoveredGroup::passive(ShardId(0)), unborn];
     RaftGroups::new(config, 1, Instant::ZERO, found, Box::new(NoLog)).expect("a possible past")
