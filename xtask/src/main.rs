@@ -67,7 +67,7 @@ Check it:
   autobahn        the Autobahn TestSuite against our WebSocket codec; records the verdicts
   load            short runs of the load generator against a real node, and its reports
   prometheus      deploy/ and /metrics with promtool and a real Prometheus; causes every alert in real nodes (needs root)
-  chaos [NAME]    three real nodes while something breaks: kill, dup, roll, partition, flip, disk, fsync;
+  chaos [NAME]    three real nodes while something breaks: kill, dup, grow, split, empty, roll, partition, flip, disk, fsync;
                   --count N --seed N; without a name the short forms that CI runs
   chaos slow      slows down one node after the other; the operations page must name node and stage (needs root)
   power [ARGS]    power cuts: a node's disk, recorded in a guest, cut at --points N (needs root)

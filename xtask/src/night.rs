@@ -58,6 +58,7 @@ const LONG: &[Long] = &[
     ("kill", |args| throng_chaos::night("kill", args)),
     ("dup", |args| throng_chaos::night("dup", args)),
     ("split", |args| throng_chaos::night("split", args)),
+    ("empty", |args| throng_chaos::night("empty", args)),
     ("roll", |args| throng_chaos::night("roll", args)),
     ("partition", |args| throng_chaos::night("partition", args)),
     ("flip", |args| throng_chaos::night("flip", args)),

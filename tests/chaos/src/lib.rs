@@ -13,6 +13,7 @@ mod cluster;
 mod disk;
 mod disks;
 mod dup;
+mod empty;
 mod end;
 mod flip;
 mod fsync;
@@ -65,6 +66,7 @@ const CAMPAIGNS: &[Campaign] = &[
     Campaign { name: "dup", short: 4, long: 500, run: dup::run },
     Campaign { name: "grow", short: 1, long: 40, run: grow::run },
     Campaign { name: "split", short: 2, long: 40, run: split::run },
+    Campaign { name: "empty", short: 3, long: 30, run: empty::run },
     Campaign { name: "roll", short: 1, long: 20, run: roll::run },
     Campaign { name: "partition", short: 4, long: 64, run: partition::run },
     Campaign { name: "flip", short: 12, long: 1_000, run: flip::run },
