@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::net::IpAddr;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
+use std::time::Duration;
 
 use throng_base::{Beat, Instant, Key};
 use throng_gateway_core::{Gateway, Output, Phase};
@@ -20,7 +21,7 @@ use crate::journal::Notes;
 use crate::limits::{
     INPUT_MESSAGES_PER_TURN, INPUTS_PER_TURN, TOKENS_WAITING_MAX, VERIFICATIONS_PER_TURN, WALL_CLOCK_EVERY,
 };
-use crate::meter::Meter;
+use crate::meter::{Meter, Reading};
 use crate::report::Reporter;
 use crate::routers::RouterPort;
 
@@ -115,6 +116,19 @@ impl Engine {
             carried: Carried::default(),
             meter,
         })
+    }
+
+    /// Returns how long the loop may wait for events, at most `timeout`. Call [`Engine::begin_turn`] after that wait.
+    pub(crate) fn begin_wait(&mut self, now: Instant, timeout: Duration, is_behind: bool) -> Duration {
+        let reading = Reading { is_behind, is_paused: self.is_congested() };
+        self.meter.as_mut().map_or(timeout, |meter| meter.absence.begin_wait(now, timeout, reading))
+    }
+
+    /// Returns the time for the inputs of a turn.
+    pub(crate) fn begin_turn(&mut self) -> Instant {
+        let now = self.clock.now();
+        self.measure(|meter| meter.absence.end_wait(now));
+        now
     }
 
     /// Handles inputs from other threads and router links, verifies tokens and runs timers that are due. Without
@@ -262,7 +276,7 @@ impl Engine {
                 }
                 Output::Authenticate { session, token, .. } => self.tokens.push_back((session, token)),
                 Output::ToRouter { node, message } => {
-                    self.measure(|meter| meter.note_request(&message));
+                    self.measure(|meter| meter.note_request(now, &message));
                     if let ToRouter::Request(request) = &message {
                         self.beat.handle_request(request.user.slot().0);
                     }
@@ -360,6 +374,8 @@ impl Engine {
         LoopStats::set(&stats.aged, counters.aged);
         LoopStats::set(&stats.lost, counters.lost);
         LoopStats::set(&stats.acked_sends, counters.acked);
+        LoopStats::set(&stats.failed_sends, counters.failed);
+        LoopStats::set(&stats.retried_sends, counters.retried);
         stats.journal.add(|| Notes {
             samples: self.meter.as_mut().map(Meter::take_samples).unwrap_or_default(),
             followed: self.meter.as_mut().map(Meter::take_followed).unwrap_or_default(),

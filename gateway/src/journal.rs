@@ -12,7 +12,7 @@ use crate::limits::JOURNAL_MAX;
 /// The stages of one message. Unlike percentiles, they add up.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Sample {
-    /// When the gateway read the message, Unix time in microseconds.
+    /// When the message arrived, Unix time in microseconds.
     pub unix_us: u64,
     /// The sender.
     pub user: UserId,
@@ -27,12 +27,14 @@ pub struct Sample {
     pub stages: [Duration; MESSAGE_STAGES.len()],
     /// Why it failed; `None` if it was acknowledged.
     pub refusal: Option<Code>,
+    /// Whether another node has sent it to test this one.
+    pub is_probe: bool,
     /// Number of messages that this sample represents: at least 1, but 0 in [`Notes::followed`].
     pub weight: f64,
 }
 
 impl Sample {
-    /// Returns the time from reading the message until its answer was written.
+    /// Returns the time from the arrival of the message until its answer was written.
     pub fn total(&self) -> Duration {
         self.stages.iter().sum()
     }

@@ -140,9 +140,36 @@ pub const SAMPLES_WANTED: u64 = 4;
 /// A loop with much traffic samples one in this many, as long as that is within [`SAMPLES_MAX`].
 pub const SAMPLE_EVERY_MAX: u64 = 1_000;
 
-/// Turns whose decode time a loop remembers (24 bytes each). For an older message, decoding counts towards the next
+/// Turns whose decode time a loop remembers (40 bytes each). For an older message, decoding counts towards the next
 /// stage.
 pub const DECODES_KEPT: usize = 256;
+
+/// A wait of this length shows that no socket had input when it began. The system call itself takes less.
+pub const IDLE_SLEEP_MIN: Duration = Duration::from_millis(1);
+
+/// For this time after a message, a loop sleeps no longer than the latency objective: 20 wake-ups a second by default,
+/// and none in a busy or an idle loop.
+pub const WATCHFUL_FOR: Duration = Duration::from_secs(60);
+
+/// A shorter objective causes no more wake-ups than this one.
+pub const WATCHFUL_SLEEP_MIN: Duration = Duration::from_millis(20);
+
+/// A loop that cannot read everything in one turn has read each socket after this many: 65,536 sockets, or several times
+/// the datagrams that fit into a socket's buffer.
+pub const BEHIND_TURNS_MAX: usize = 64;
+
+/// Stalls that a loop remembers.
+pub const STALLS_MAX: usize = 8;
+
+/// The messages that have waited for a stall arrive within its length divided by this. At a steady rate, at most a tenth
+/// too many are therefore counted.
+pub const CATCH_UP_DIVISOR: u32 = 10;
+
+/// They also arrive within this time.
+pub const CATCH_UP_MAX: Duration = Duration::from_secs(1);
+
+/// Senders whose first answer after a stall is remembered: 40 kB. All messages of further senders count as waiting.
+pub const CATCH_UP_SENDERS_MAX: usize = 1_024;
 
 /// Notes of each kind that wait for the reader of a loop's journal: eight seconds of samples, at most 250 kB.
 pub const JOURNAL_MAX: usize = 1_024;

@@ -278,3 +278,12 @@ pub const CLOSES_PER_CODE_MAX: usize = 16;
 
 /// Slow readers that a loop notes until the driver takes them.
 pub const BACKLOGS_MAX: usize = 10;
+
+/// Refused messages whose retries a loop recognises: six seconds of 10,000 messages a second, in at most 2 MB.
+pub const RETRIES_MAX: usize = 65_536;
+
+/// A message that is still refused after this time counts again. The headline of the operations page covers as long.
+pub const RETRIES_KEPT_FOR: Duration = Duration::from_secs(300);
+
+/// How often older ones are dropped, which takes less than a millisecond.
+pub const RETRIES_SWEEP_EVERY: Duration = Duration::from_secs(5);

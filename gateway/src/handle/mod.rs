@@ -158,7 +158,11 @@ pub struct LoopStats {
     pub lost: AtomicU64,
     /// Messages acknowledged since the start, updated once a second.
     pub acked_sends: AtomicU64,
-    /// Messages refused since the start, updated once a second.
+    /// Messages refused through the server's fault, each counted once. Updated once a second.
+    pub failed_sends: AtomicU64,
+    /// Those of them that were acknowledged later.
+    pub retried_sends: AtomicU64,
+    /// Attempts to send that were refused since the start, updated once a second.
     pub refused_sends: CodeCounts,
     /// Other requests refused since the start, updated once a second.
     pub refused_requests: CodeCounts,

@@ -2,9 +2,10 @@
 //! for a single message.
 //!
 //! ```text
-//!   read ─ decode ─► handed over ─ link or queues, and the leader's stages ─► answered ─ socket write ─► written
+//!   arrived ─ decode ─► handed over ─ link or queues, and the leader's stages ─► answered ─ socket write ─► written
 //! ```
 
+mod absence;
 mod sampler;
 
 use std::collections::VecDeque;
@@ -22,7 +23,18 @@ use throng_wire::{ChannelId, NodeId, Seq};
 use crate::handle::LoopStats;
 use crate::journal::Sample;
 use crate::limits::{DECODES_KEPT, SAMPLE_EVERY_MAX, SAMPLES_MAX, SAMPLES_WANTED};
+use absence::Absence;
+pub(crate) use absence::Reading;
 use sampler::Sampler;
+
+/// A turn that has passed on messages.
+#[derive(Clone, Copy, Debug, Default)]
+struct Turn {
+    began: Instant,
+    /// How long its messages may have waited before that.
+    unread: Duration,
+    decode: Duration,
+}
 
 pub(crate) struct Meter {
     clock: Clock,
@@ -31,10 +43,13 @@ pub(crate) struct Meter {
     objective: Duration,
     /// The node whose router is in this process.
     home: Option<NodeId>,
+    pub(crate) absence: Absence,
     /// Messages for routers since the last hand-over.
     sends: u64,
-    /// Start and decode time of the latest turns that passed on messages, oldest first.
-    decodes: VecDeque<(Instant, Duration)>,
+    /// Those of them that have waited for a stall, and for how long.
+    stalled: (u64, Duration),
+    /// The latest turns that passed on messages, oldest first.
+    decodes: VecDeque<Turn>,
     /// Messages that were answered in this turn. The limit on requests in flight bounds their number.
     answered: Vec<SendReport>,
     /// When this turn took its first messages from a router. It reads from clients before that.
@@ -45,6 +60,8 @@ pub(crate) struct Meter {
     deliveries: u64,
     in_time: Sampler,
     slow: Sampler,
+    /// Slow probes are sampled separately, so that they represent no messages.
+    slow_probes: Sampler,
     followed: Option<Arc<Followed>>,
     /// Followed messages that were answered in this second, at most [`SAMPLES_MAX`].
     followed_sends: Vec<Sample>,
@@ -66,7 +83,9 @@ impl Meter {
             recorder: stats.latencies.recorder(thread_kind),
             objective,
             home,
+            absence: Absence::new(clock.now(), objective),
             sends: 0,
+            stalled: (0, Duration::ZERO),
             decodes: VecDeque::new(),
             answered: Vec::new(),
             taken: None,
@@ -74,6 +93,7 @@ impl Meter {
             deliveries: 0,
             in_time: Sampler::new(),
             slow: Sampler::new(),
+            slow_probes: Sampler::new(),
             followed,
             followed_sends: Vec::new(),
             followed_events: Vec::new(),
@@ -85,9 +105,17 @@ impl Meter {
         self.recorder.record(Stage::LoopDelay, now.since(due), 1);
     }
 
-    /// Notes a message for a router.
-    pub(crate) fn note_request(&mut self, message: &ToRouter) {
-        self.sends += u64::from(message.is_send());
+    /// Notes a message for a router, in the turn that began at `began`.
+    pub(crate) fn note_request(&mut self, began: Instant, message: &ToRouter) {
+        if let ToRouter::Request(request) = message
+            && message.is_send()
+        {
+            self.sends += 1;
+            let waited = self.absence.of_message(request.user, began);
+            if waited > self.absence.of_turn() {
+                self.stalled = (self.stalled.0 + 1, waited);
+            }
+        }
     }
 
     /// Notes that the messages of the turn that began at `began` are about to be passed to the routers.
@@ -96,11 +124,14 @@ impl Meter {
             return;
         }
         let decode = self.clock.now().since(began);
-        self.recorder.record(Stage::Decode, decode, std::mem::take(&mut self.sends));
+        let unread = self.absence.of_turn();
+        let (stalled, stall) = std::mem::take(&mut self.stalled);
+        self.recorder.record(Stage::Decode, unread + decode, std::mem::take(&mut self.sends) - stalled);
+        self.recorder.record(Stage::Decode, stall + decode, stalled);
         if self.decodes.len() == DECODES_KEPT {
             self.decodes.pop_front();
         }
-        self.decodes.push_back((began, decode));
+        self.decodes.push_back(Turn { began, unread, decode });
     }
 
     /// Notes messages from a router. `handed` is when a router of this process passed them on.
@@ -156,12 +187,23 @@ impl Meter {
         let queued = std::mem::take(&mut self.queued);
         let mut acks = 0;
         for report in self.answered.drain(..) {
-            let waited = taken.since(report.since);
+            let turn = turn_at(&self.decodes, report.since);
+            let unread = turn.unread.max(self.absence.of_message(report.user, report.since));
+            let waited = unread + taken.since(report.since);
             let is_local = self.home == Some(report.node);
             let stages = || {
-                let decode = decode_of(&self.decodes, report.since).min(waited);
+                let decode = (unread + turn.decode).min(waited);
                 split(&report, (decode, waited, write), is_local.then_some(queued))
             };
+            let sample = || sample(&report, unread, stages(), self.clock);
+            let is_slow = waited + write > self.objective;
+            if report.is_probe {
+                if is_slow {
+                    self.slow_probes.offer(sample);
+                }
+                continue;
+            }
+            self.absence.note_answer(taken, report.user, report.since);
             if report.refusal.is_none() {
                 acks += 1;
                 self.recorder.record(Stage::Message, waited + write, 1);
@@ -169,14 +211,13 @@ impl Meter {
                     self.recorder.record(Stage::Link, stages()[Stage::Link as usize], 1);
                 }
             }
-            let sample = || sample(&report, stages(), self.clock);
             if let (Some(followed), Some(seq)) = (&self.followed, report.seq)
                 && followed.contains((report.channel, seq))
                 && self.followed_sends.len() < SAMPLES_MAX
             {
                 self.followed_sends.push(Sample { weight: 0.0, ..sample() });
             }
-            match (waited + write > self.objective, report.refusal) {
+            match (is_slow, report.refusal) {
                 (true, _) => self.slow.offer(sample),
                 (false, None) => self.in_time.offer(sample),
                 (false, Some(_)) => {} // a quick refusal says nothing about latency
@@ -193,20 +234,22 @@ impl Meter {
     /// Returns the samples since the last call.
     pub(crate) fn take_samples(&mut self) -> Vec<Sample> {
         self.answered.shrink_to(DECODES_KEPT);
+        self.absence.forget_stalls();
         let mut samples = self.in_time.take(|seen| (seen / SAMPLES_WANTED).clamp(1, SAMPLE_EVERY_MAX));
         samples.extend(self.slow.take(|_| 1));
+        samples.extend(self.slow_probes.take(|_| 1));
         samples
     }
 }
 
-/// Returns the decode time of the turn that began at `began`, or zero if that was too long ago.
-fn decode_of(decodes: &VecDeque<(Instant, Duration)>, began: Instant) -> Duration {
+/// Returns the turn that began at `began`. Its times are zero if that was too long ago.
+fn turn_at(decodes: &VecDeque<Turn>, began: Instant) -> Turn {
     // Most answers are for one of the last few turns.
-    let found = decodes.iter().rev().find(|(at, _)| *at <= began);
-    found.filter(|(at, _)| *at == began).map_or(Duration::ZERO, |(_, decode)| *decode)
+    let found = decodes.iter().rev().find(|turn| turn.began <= began);
+    found.filter(|turn| turn.began == began).copied().unwrap_or_default()
 }
 
-/// Splits the time of a message into its stages. `waited` is the time from reading it until its answer arrived, and
+/// Splits the time of a message into its stages. `waited` is the time from its arrival until that of its answer, and
 /// `queued` the wait in the gateway's queue if the answer came from the local router.
 fn split(
     report: &SendReport,
@@ -223,9 +266,10 @@ fn split(
     [decode, link, router_queue, propose, local_sync, quorum, apply, fan_out, gateway_queue, write]
 }
 
-fn sample(report: &SendReport, stages: [Duration; 10], clock: Clock) -> Sample {
-    let read_at = SystemTime::now() - clock.now().since(report.since);
-    let unix_us = read_at.duration_since(SystemTime::UNIX_EPOCH).map_or(0, |since| since.as_micros() as u64);
-    let SendReport { user, channel, seq, node, refusal, .. } = *report;
-    Sample { unix_us, user, channel, seq, leader: node, stages, refusal, weight: 1.0 }
+/// `unread` is the time that the message waited before it was read.
+fn sample(report: &SendReport, unread: Duration, stages: [Duration; 10], clock: Clock) -> Sample {
+    let arrived = SystemTime::now() - clock.now().since(report.since) - unread;
+    let unix_us = arrived.duration_since(SystemTime::UNIX_EPOCH).map_or(0, |since| since.as_micros() as u64);
+    let SendReport { user, channel, seq, node, refusal, is_probe, .. } = *report;
+    Sample { unix_us, user, channel, seq, leader: node, stages, refusal, is_probe, weight: 1.0 }
 }

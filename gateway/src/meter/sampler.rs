@@ -64,6 +64,7 @@ mod tests {
                 leader,
                 stages,
                 refusal: None,
+                is_probe: false,
                 weight: 1.0,
             });
         }

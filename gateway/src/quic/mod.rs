@@ -155,9 +155,11 @@ impl QuicLoop {
             self.interest = self.endpoint.interest();
             self.poller.modify(&self.endpoint, SOCKET, self.interest)?;
         }
-        let timeout = self.timeout();
-        self.poller.wait(events, Some(timeout))?;
         let now = self.engine.clock.now();
+        let is_behind = self.endpoint.backlog(now).is_some() || !self.sessions.unread.is_empty();
+        let timeout = self.engine.begin_wait(now, self.timeout(now), is_behind);
+        self.poller.wait(events, Some(timeout))?;
+        let now = self.engine.begin_turn();
         for event in events {
             match event.token {
                 SOCKET if event.readable => self.endpoint.handle_readable(now)?,
@@ -169,8 +171,7 @@ impl QuicLoop {
         Ok(now)
     }
 
-    fn timeout(&self) -> Duration {
-        let now = self.engine.clock.now();
+    fn timeout(&self, now: Instant) -> Duration {
         if !self.sessions.unread.is_empty() && !self.engine.is_congested() {
             return Duration::ZERO;
         }

@@ -29,6 +29,7 @@ use rustls::ServerConfig;
 use throng_base::{Instant, Key};
 use throng_gateway_core::{Denial, Transport};
 use throng_runtime::latency::ThreadKind;
+use throng_runtime::limits::EVENTS_MAX;
 use throng_runtime::{
     Accepted, Backend, Event, Interest, ListenOptions, Poller, Sockets, Stream, Waker, Write, accept, listen,
 };
@@ -138,13 +139,14 @@ impl TcpLoop {
     }
 
     fn turn(&mut self, events: &mut Vec<Event>) -> io::Result<Control> {
-        let timeout = self.timeout();
+        let now = self.engine.clock.now();
+        let timeout = self.engine.begin_wait(now, self.timeout(now), events.len() >= EVENTS_MAX);
         if self.engine.is_congested() {
             self.quiet_poller.wait(events, Some(timeout))?;
         } else {
             self.io.sockets.wait(events, timeout)?;
         }
-        let now = self.engine.clock.now();
+        let now = self.engine.begin_turn();
         for batch in events.chunks(EVENTS_PER_SETTLE) {
             self.read_ahead(batch);
             for event in batch {
@@ -216,8 +218,7 @@ impl TcpLoop {
         self.io.sockets.read_queued();
     }
 
-    fn timeout(&self) -> Duration {
-        let now = self.engine.clock.now();
+    fn timeout(&self, now: Instant) -> Duration {
         let due = self.engine.poll_timeout(now);
         let line = self.line.due().filter(|_| !self.engine.is_congested());
         let own = [self.accept_paused_until, line];

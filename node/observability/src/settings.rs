@@ -14,7 +14,7 @@ pub struct LatencySettings {
     pub is_recorded: bool,
     /// Whether this node probes the client ports of others.
     pub has_probes: bool,
-    /// The time within which messages should be acknowledged, from reading them to writing the ACK.
+    /// The time within which messages should be acknowledged, from their arrival to writing the ACK.
     pub objective: Duration,
     /// The share of messages that should meet it, above 0 and below 1.
     pub objective_share: f64,

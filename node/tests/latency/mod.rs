@@ -1,5 +1,7 @@
 //! A node shows how long messages spend in it.
 
+mod stalls;
+
 use hdrhistogram::Histogram;
 use hdrhistogram::serialization::Deserializer;
 use hdrhistogram::serialization::interval_log::{IntervalLogIterator, LogEntry};

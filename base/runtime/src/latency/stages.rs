@@ -106,7 +106,11 @@ const fn time(stage: Stage, name: &'static str, meaning: &'static str) -> StageI
 
 /// All quantities: first the stages of a message in their order, then the ones that explain them.
 pub const STAGES: [StageInfo; 24] = [
-    time(Stage::Decode, "decode", "From reading a client's message until it is passed to a router."),
+    time(
+        Stage::Decode,
+        "decode",
+        "From the arrival of a client's message, including its wait in the socket, until it is passed to a router.",
+    ),
     time(
         Stage::Link,
         "link",
@@ -143,7 +147,7 @@ pub const STAGES: [StageInfo; 24] = [
     time(
         Stage::Message,
         "message",
-        "From reading a client's message until its ACK is written to the socket.",
+        "From the arrival of a client's message, or of its first attempt, until its ACK is written to the socket.",
     ),
     time(
         Stage::Delivery,

@@ -36,8 +36,12 @@ pub struct Counters {
     pub rerouted: u64,
     /// FETCHes answered from a page that was read for many sessions.
     pub pages_shared: u64,
-    /// Messages acknowledged.
+    /// Messages acknowledged, without probes and without repeated ACKs.
     pub acked: u64,
+    /// Messages refused through the server's fault, each counted once.
+    pub failed: u64,
+    /// Those of them that were acknowledged later.
+    pub retried: u64,
     /// Events received for channels of this loop.
     pub events: u64,
     /// Events ignored because they were duplicates or did not come from the channel's leader.
@@ -68,7 +72,7 @@ pub struct Counters {
     pub lost: u64,
     /// Sessions closed, by code.
     closes: ByCode,
-    /// Messages refused, by code.
+    /// Attempts to send that were refused, by code.
     refused_sends: ByCode,
     /// Other requests of sessions refused, by code.
     refused_requests: ByCode,
@@ -80,7 +84,7 @@ impl Counters {
         self.closes.get(code)
     }
 
-    /// Returns the number of messages refused with this code, by the gateway or by a router.
+    /// Returns the number of attempts to send that were refused with this code, by the gateway or by a router.
     pub fn refused_sends(&self, code: Code) -> u64 {
         self.refused_sends.get(code)
     }

@@ -5,17 +5,18 @@ use std::collections::BTreeMap;
 
 use throng_base::{Instant, Key};
 use throng_wire::link::{Answer, Op};
-use throng_wire::{ChannelId, Code, DeviceId, EventKind, NodeId, Seq, Timing, UserId};
+use throng_wire::{ChannelId, ClientMsgId, Code, DeviceId, EventKind, NodeId, Seq, Timing, UserId};
 
-use crate::Output;
 use crate::gateway::Gateway;
 use crate::gateway::pending::Pending;
 use crate::limits::{BACKLOGS_MAX, CLOSES_PER_CODE_MAX};
+use crate::retries::{MessageId, Retries, SERVER_FAULTS};
+use crate::{Output, PROBE_TENANT, Requester};
 
 /// A message that a router has answered, or that got no answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SendReport {
-    /// When the gateway got the message.
+    /// When the gateway got the message. For one that was acknowledged after refusals, when it got the first attempt.
     pub since: Instant,
     /// The node to which it was sent last.
     pub node: NodeId,
@@ -29,6 +30,8 @@ pub struct SendReport {
     pub timing: Option<Timing>,
     /// Why it failed; `None` if it was acknowledged.
     pub refusal: Option<Code>,
+    /// Whether another node has sent it to test this one. It then counts in no figure about messages.
+    pub is_probe: bool,
 }
 
 /// A session that has ended.
@@ -65,6 +68,7 @@ pub(crate) struct Observations {
     closed: BTreeMap<Option<Code>, Vec<Closed>>,
     /// At most [`BACKLOGS_MAX`], one for each device.
     backlogs: Vec<Backlog>,
+    retries: Retries,
 }
 
 impl Gateway {
@@ -101,23 +105,60 @@ impl Gateway {
         timing: Option<Timing>,
         result: Result<&Answer, Code>,
     ) {
-        let Op::Publish { channel, kind, .. } = pending.op else { return };
-        let (seq, refusal) = match result {
-            Ok(Answer::Published(published)) if !published.duplicate => (Some(published.seq), None),
-            other => (None, other.err()),
+        let Op::Publish { channel, client_msg_id, kind, .. } = pending.op else { return };
+        let Requester { tenant, user, device, .. } = pending.from;
+        let message = MessageId { user, device, channel, client_msg_id };
+        let is_probe = tenant == PROBE_TENANT;
+        let seq = match result {
+            Ok(Answer::Published(published)) if !published.duplicate => Some(published.seq),
+            _ => None,
         };
+        // UNCHANGED is the expected answer to a probe.
+        let refusal = result.err().filter(|code| !is_probe || *code != Code::UNCHANGED);
+        let mut since = pending.since;
         match refusal {
-            Some(code) => self.counters.count_refused_send(code),
-            None => self.counters.acked += 1,
+            _ if is_probe => {}
+            Some(code) => self.count_refusal(message, since, code),
+            None => {
+                let first_attempt = self.observations.retries.take(message, since);
+                // The client has repeated a message whose first ACK was counted. After a change of leader, the
+                // repetition is the gateway's own.
+                if seq.is_none() && first_attempt.is_none() && pending.reroutes == 0 {
+                    return;
+                }
+                self.counters.acked += 1;
+                self.counters.retried += u64::from(first_attempt.is_some());
+                since = first_attempt.unwrap_or(since);
+            }
         }
         if kind == EventKind::REACTION && refusal.is_none() {
             return; // it may have waited on purpose (SPEC W-DIG-4), which must not count against the latency objective
         }
-        let since = pending.since;
-        let node = pending.node;
-        let user = pending.from.user;
-        let report = SendReport { since, node, user, channel, seq, timing, refusal };
+        let report = SendReport { since, node: pending.node, user, channel, seq, timing, refusal, is_probe };
         self.outputs.push_back(Output::Sent { report });
+    }
+
+    /// Counts a message that the gateway refuses without asking a router.
+    pub(crate) fn note_refused_send(
+        &mut self,
+        now: Instant,
+        key: Key,
+        channel: ChannelId,
+        client_msg_id: ClientMsgId,
+        code: Code,
+    ) {
+        let Some(session) = self.sessions.get(key).filter(|_| self.tenant(key) != PROBE_TENANT) else {
+            return;
+        };
+        let message = MessageId { user: session.user, device: session.device, channel, client_msg_id };
+        self.count_refusal(message, now, code);
+    }
+
+    fn count_refusal(&mut self, message: MessageId, since: Instant, code: Code) {
+        self.counters.count_refused_send(code);
+        if SERVER_FAULTS.contains(&code) && self.observations.retries.note_refusal(message, since) {
+            self.counters.failed += 1;
+        }
     }
 
     /// Counts and notes the end of a session.

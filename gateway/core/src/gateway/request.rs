@@ -323,7 +323,7 @@ impl Gateway {
     /// Does the same for a refusal that may name a limit or a cause.
     pub(crate) fn send_refusal(&mut self, now: Instant, key: Key, scope: ErrorScope, refusal: Refusal) {
         match scope {
-            ErrorScope::Publish(..) => self.counters.count_refused_send(refusal.code),
+            ErrorScope::Publish(channel, id) => self.note_refused_send(now, key, channel, id, refusal.code),
             _ => self.counters.count_refused_request(refusal.code),
         }
         self.push_unreserved(now, key, &error_frame(scope, refusal));

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use throng_gateway_core::SessionKey;
-use throng_gateway_core::limits::CLOSES_PER_CODE_MAX;
+use throng_gateway_core::limits::{CLOSES_PER_CODE_MAX, RETRIES_KEPT_FOR};
+use throng_gateway_core::{PROBE_TENANT, SessionKey};
 use throng_wire::frame::Published;
 use throng_wire::link::{Answer, Refusal, ToGateway};
 use throng_wire::{Code, Seq, ServerTs, Timing};
@@ -57,6 +57,62 @@ fn a_message_on_a_broken_link_is_reported_with_the_node_that_did_not_answer() {
     world.pump();
     let [report] = world.sent[..] else { panic!("{:?}", world.sent) };
     assert_eq!((report.node, report.refusal), (NODE, Some(Code::UNAVAILABLE)));
+}
+
+/// Sends a message and answers it.
+fn attempt(world: &mut World, key: SessionKey, id: u64, result: Result<Answer, Code>) {
+    world.is_answering = false;
+    world.send(key, publish(1, id, "x"));
+    let (_, request) = world.requests().pop().expect("it was passed on");
+    world.reply(NODE, request.id, result.map_err(|code| Refusal::new(code, 0)));
+}
+
+/// Returns the acknowledged messages, the failed ones, and those of them that a retry has stored.
+fn counts(world: &World) -> [u64; 3] {
+    let counters = world.gateway.counters();
+    [counters.acked, counters.failed, counters.retried]
+}
+
+#[test]
+fn a_message_counts_once_and_from_its_first_attempt() {
+    let mut world = World::new();
+    let key = world.login("alice");
+    let first_attempt = world.now;
+    for _ in 0..3 {
+        attempt(&mut world, key, 1, Err(Code::BUSY));
+        world.pass(Duration::from_millis(100));
+    }
+    attempt(&mut world, key, 2, Err(Code::FORBIDDEN));
+    assert_eq!((counts(&world), world.gateway.counters().refused_sends(Code::BUSY)), ([0, 1, 0], 3));
+    attempt(&mut world, key, 1, Ok(STORED));
+    assert_eq!(world.sent.last().map(|report| report.since), Some(first_attempt));
+    let repeated = Answer::Published(Published { seq: Seq(2), ts: ServerTs(1), duplicate: true });
+    attempt(&mut world, key, 1, Ok(repeated));
+    assert_eq!((counts(&world), world.sent.len()), ([1, 1, 1], 5));
+}
+
+#[test]
+fn a_message_that_is_refused_for_minutes_counts_again() {
+    let mut world = World::new();
+    let key = world.login("alice");
+    attempt(&mut world, key, 1, Err(Code::UNAVAILABLE));
+    world.is_answering = true;
+    world.pass_alive(key, RETRIES_KEPT_FOR + Duration::from_secs(1));
+    attempt(&mut world, key, 1, Err(Code::UNAVAILABLE));
+    assert_eq!(counts(&world), [0, 2, 0]);
+}
+
+#[test]
+fn a_probe_is_labelled_and_counts_as_no_message() {
+    let mut world = World::new();
+    world.tenant = PROBE_TENANT;
+    let key = world.login("probe");
+    for (id, result) in (1..).zip([Ok(STORED), Err(Code::UNCHANGED), Err(Code::BUSY)]) {
+        attempt(&mut world, key, id, result);
+    }
+    let seen: Vec<_> = world.sent.iter().map(|report| (report.is_probe, report.refusal)).collect();
+    assert_eq!(seen, [(true, None), (true, None), (true, Some(Code::BUSY))]);
+    assert_eq!((counts(&world), world.gateway.counters().refused_sends(Code::UNCHANGED)), ([0; 3], 0));
 }
 
 #[test]

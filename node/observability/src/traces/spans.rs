@@ -94,7 +94,17 @@ pub(super) mod tests {
         let user = UserId::NIL;
         let channel = ChannelId([7; 16]);
         let stages = stages.map(Duration::from_nanos);
-        Sample { unix_us: 1, user, channel, seq: None, leader: NodeId(2), stages, refusal: None, weight: 1.0 }
+        Sample {
+            unix_us: 1,
+            user,
+            channel,
+            seq: None,
+            leader: NodeId(2),
+            stages,
+            refusal: None,
+            is_probe: false,
+            weight: 1.0,
+        }
     }
 
     fn spans(stages: [u64; 10], is_local: bool) -> String {
