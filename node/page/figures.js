@@ -42,9 +42,8 @@ export function lasting(ms) {
 }
 
 /** `Node 2`, `Nodes 2 and 3`. */
-export function nodeNames(nodes) {
-  const ids = new Intl.ListFormat("en-GB").format(nodes.map(({ id }) => String(id)));
-  return `Node${nodes.length > 1 ? "s" : ""} ${ids}`;
+export function nodeNames(ids) {
+  return `Node${ids.length > 1 ? "s" : ""} ${new Intl.ListFormat("en-GB").format(ids.map(String))}`;
 }
 
 /** A value with its unit. Its meaning and its source, a metric or a field of `/overview`, show on hover and focus. */

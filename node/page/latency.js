@@ -18,9 +18,9 @@ const quantilesOf = (histogram) => (q) => quantile(histogram, q);
 export function drawLatency(model) {
   const { data, stage, aim } = model;
   const scale = largeScale(data.objective);
-  put("stage-answer", answer(data));
+  put("stage-answer", answer(model));
   put("heat-title", stage.name);
-  put("heat-source", stage.place ? `measured by the ${stage.place}` : "from decode to ACK");
+  put("heat-source", stage.place ? `measured by the ${stage.place}` : "from arrival to ACK");
   put("heat-aim", aim);
   put("scale", scaleLabels(model, scale));
   put("heat-gap", beforeStart(model));
@@ -38,10 +38,10 @@ export function drawLatency(model) {
   byId("heat").setAttribute("aria-label", `${stage.name}, last ${lasting(data.axis.minutes * 60_000)}. ${keys}`);
 }
 
-function answer({ diagnosis, figures }) {
+function answer({ diagnosis, selection, data: { figures } }) {
   const names = diagnosis.stages.map((key, index) => (index ? stageOf(key).name.toLowerCase() : stageOf(key).name));
   if (names.length) return marked(true, new Intl.ListFormat("en-GB").format(names));
-  return figures.messages ? "No stage stands out" : "No recent messages";
+  return selection || figures.messages ? "No stage stands out" : "No recent messages";
 }
 
 /** The objective, and the powers of ten that do not overlap it. */
@@ -53,11 +53,12 @@ function scaleLabels({ data: { objective }, aim }, scale) {
   return [label(objective.ms, aim, "aim"), powers.map((ms) => label(ms, `${ms < 1 ? ms : count(ms)} ms`))];
 }
 
-/** Hatches the time before the oldest node started. Nodes keep their history in memory. */
+/** Hatches the time before the oldest figures. */
 function beforeStart(model) {
-  const start = Math.min(model.data.unix_ms, ...model.data.nodes.map((node) => node.started_unix_ms ?? Infinity));
+  const starts = model.data.nodes.map((node) => node.history_since_unix_ms ?? Infinity);
+  const start = Math.min(model.data.unix_ms, ...starts);
   const width = Math.floor(model.placeOf(start) * COLUMNS) / COLUMNS;
-  const text = width > 0.4 && `started at ${clock(start)}`;
+  const text = width > 0.4 && `no figures before ${clock(start)}`;
   return width > 0 && html`<small class="gap before" style="width:${percent(width)}">${text}</small>`;
 }
 

@@ -23,15 +23,16 @@ export function drawNodes(model) {
   put("shards", shardRows(model));
 }
 
-function answer({ data: { diagnosis, nodes }, silent }) {
-  const named = nodes.filter((node) => node.id === diagnosis.node || silent.includes(node));
+function answer({ data: { nodes }, diagnosis, selection, silent }) {
+  const ids = new Set([diagnosis.node, ...(selection ? [] : silent).map(({ id }) => id)]);
+  const named = [...ids].filter((id) => id != null).sort((a, b) => a - b);
   if (named.length) return marked(true, nodeNames(named));
   return nodes.length > 1 ? "No node stands out" : "There is only one";
 }
 
 function nodeRow(model, node, key, line) {
   const { id, silent } = node;
-  const isNamed = model.data.diagnosis.node === id;
+  const isNamed = model.diagnosis.node === id;
   const gap = silent &&
     html`<span class="gap" style="width:${percent(1 - model.placeOf(silent.since_unix_ms))}"></span>`;
   const values = nodeFigures(model, node, key, isNamed);
@@ -50,7 +51,7 @@ function note({ silent, drain, zone, disk }) {
 /** Only the figures that support the diagnosis are highlighted. */
 function nodeFigures(model, node, key, isNamed) {
   const { stage, selection, periodText, recent } = model;
-  const cause = isNamed && model.data.diagnosis.cause;
+  const cause = isNamed && !selection && model.diagnosis.level === "slow" && model.diagnosis.cause;
   const p99 = stage === MESSAGE && !selection ? node.own_ms : tail(model.during(key, [node]));
   const own = msFigure(p99, `p99, ${periodText}`, stage === MESSAGE ? "nodes.own_ms" : stage.metric);
   const sync = msFigure(node.sync_ms, `one sync of the log, p99, ${recent}`, "throng_log_sync_seconds");

@@ -5,6 +5,7 @@ import { drawClients } from "./clients.js";
 import { Feed } from "./feed.js";
 import { keepingFocus, listenToFocus } from "./focus.js";
 import { readHlog } from "./hlog.js";
+import { drawIncidents } from "./incidents.js";
 import { drawLatency } from "./latency.js";
 import { byId } from "./markup.js";
 import { Model } from "./model.js";
@@ -15,11 +16,11 @@ import { drawSelection, listenToSelection } from "./selection.js";
 import { stageOf } from "./stages.js";
 import { drawHeadline, drawVerdict } from "./verdict.js";
 
-const PANELS = [drawVerdict, drawLatency, drawSelection, drawSamples, drawNodes, drawClients, drawRoom];
+const PANELS = [drawVerdict, drawIncidents, drawLatency, drawSelection, drawSamples, drawNodes, drawClients, drawRoom];
 
 const feed = new Feed(draw);
 /** The choices that are not part of the address. */
-const choices = { file: null, code: null };
+const choices = { file: null, code: null, showsAllIncidents: false };
 
 function drawAge() {
   drawHeadline(feed.data, feed.ageMs, feed.failure);
@@ -51,11 +52,11 @@ function reachSelection() {
 }
 
 function onClick({ target }) {
-  const { stage, code } = target.closest("[data-stage], [data-code]")?.dataset ?? {};
+  const { stage, code, more } = target.closest("[data-stage], [data-code], [data-more]")?.dataset ?? {};
   if (stage) go({ stage: stageOf(stage), selection: null });
-  if (!code) return;
-  choices.code = choices.code === code ? null : code;
-  draw();
+  if (code) choices.code = choices.code === code ? null : code;
+  if (more != null) choices.showsAllIncidents = !choices.showsAllIncidents;
+  if (code || more != null) draw();
 }
 
 async function compareWith(file) {

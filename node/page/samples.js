@@ -4,8 +4,10 @@ import { counted, exactClock, inMs, inPercent, msFigure, nameOf } from "./figure
 import { bucketOf, quantile, sum } from "./histogram.js";
 import { html, put } from "./markup.js";
 import { MESSAGE, STAGES } from "./stages.js";
+import { WORDS } from "./verdict.js";
 
 const SLOWEST = 6;
+const SLOWEST_PROBES = 2;
 /** A sample stands for a percentile if it is at most this many buckets away, which is a factor of 1.4. */
 const NEAR = 4;
 
@@ -29,9 +31,11 @@ export function drawSamples(model) {
   put("shares", answered.length ? [0.5, 0.99, 0.999].map((q) => shareRow(model, answered, q)) : none);
 
   const { selected, selection } = model;
-  const rows = selected.toSorted((a, b) => MESSAGE.of(b) - MESSAGE.of(a)).slice(0, SLOWEST).map(sampleRow);
+  const slowest = (samples, most) => samples.toSorted((a, b) => MESSAGE.of(b) - MESSAGE.of(a)).slice(0, most);
+  const probes = slowest(model.selectedProbes, SLOWEST_PROBES).map(probeRow);
+  const rows = [...slowest(selected, SLOWEST - probes.length).map(sampleRow), ...probes];
   const title = html`<h3>${selection ? "Selected" : "Slowest"} messages <small>${model.periodText}</small></h3>`;
-  const summary = selection && html`<p>${inCommon(model, selected)}</p>`;
+  const summary = selection && html`${recorded(model.incident)}<p>${inCommon(model, selected)}</p>`;
   put("slowest", (selection || rows.length > 0) && html`${title}${summary}<table class="list">${rows}</table>`);
 }
 
@@ -65,14 +69,27 @@ function sampleRow(sample) {
     <th>${refusal ? `refused: ${refusal}` : spent}</th><td>node ${node}</td></tr>`;
 }
 
+function probeRow(probe) {
+  const time = msFigure(MESSAGE.of(probe), "a probe of another node; it counts as no message", "probes");
+  return html`<tr class="soft"><th>${exactClock(probe.unix_ms)}</th><td>${time}</td>
+    <th>${probe.refusal ? "lost probe" : "probe"}</th><td>node ${probe.gateway}</td></tr>`;
+}
+
+function recorded(incident) {
+  if (!incident) return html`<p class="soft">No incident is recorded for this time.</p>`;
+  return html`<p><mark>${WORDS[incident.level]}: ${incident.headline}</mark> ${incident.reason}</p>`;
+}
+
 /** Describes what distinguishes the selected messages from the others. */
-function inCommon({ data }, samples) {
+function inCommon({ data, diagnosis }, samples) {
   if (!samples.length) return "None of them was sampled.";
   const { id, share } = mainLeader(samples);
   const usual = inPercent(ledBy(data.samples, id));
   const where = `${inPercent(share)} % are in shards that node ${id} leads (of all messages: ${usual} %).`;
   const stage = greatest(STAGES, (stage) => meanOf(samples, stage.of));
   const spent = meanOf(samples, stage.of) / (meanOf(samples, MESSAGE.of) || 1);
-  return `About ${counted(weightOf(samples), "message")}. ${data.nodes.length > 1 ? where : ""}
+  // After a failover, samples name the successor of the node that was at fault.
+  const isOpen = data.nodes.length > 1 && diagnosis.node == null;
+  return `About ${counted(weightOf(samples), "message")}. ${isOpen ? where : ""}
     ${stage.name} takes ${inPercent(spent)} % of their time.`;
 }

@@ -2,7 +2,7 @@
 
 /** In their order, which is also the order of the times in a sample. `place` is the role that measures the stage. */
 export const STAGES = [
-  ["decode", "Gateway decode", "gateway"],
+  ["decode", "Read and decode", "gateway"],
   ["link", "Link", "gateway"],
   ["router_queue", "Router queue", "router"],
   ["propose", "Propose", "router"],

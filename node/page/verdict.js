@@ -5,7 +5,7 @@ import { merge, tail } from "./histogram.js";
 import { html, put } from "./markup.js";
 import { MESSAGE } from "./stages.js";
 
-const WORDS = { ok: "OK", unknown: "Unknown", slow: "Slow", degraded: "Degraded", down: "Down" };
+export const WORDS = { ok: "OK", unknown: "Unknown", slow: "Slow", degraded: "Degraded", down: "Down" };
 const BUDGET_MS = 30 * 24 * 3_600_000;
 
 /** Draws the headline and the age of the data. `failure` says why the last request failed, if it did. */
@@ -69,11 +69,11 @@ function traffic({ data: { figures, nodes, diagnosis }, live, silent, recent }) 
   const rate = messages / (seconds || 1);
   const perSecond = rate > 0 && rate < 10 ? rate.toFixed(2) : count(rate);
   const share = refused ? refused / (messages + refused) : 0;
-  const refusals = figure(inPercent(share, 1), "%", `refused by the server, ${recent}`, "throng_refusals_total");
+  const refusals = figure(inPercent(share, 1), "%", `refused and not stored later, ${recent}`, "figures.refused");
   return [
     [
       messages > 0 && messages < 100 ? "Slowest message" : "Message, p99",
-      msFigure(slowest, `from reading a message until its ACK is written, ${recent}`, MESSAGE.metric),
+      msFigure(slowest, `from the arrival of a message until its ACK is written, ${recent}`, MESSAGE.metric),
     ],
     ["Sent", figure(perSecond, "/s", `messages acknowledged, ${recent}`, MESSAGE.metric), partly],
     ["Refused", marked(refused > 0 && diagnosis.level === "down", refusals)],

@@ -28,7 +28,7 @@ pub(crate) struct Reading {
     pub(crate) is_paused: bool,
 }
 
-/// A long absence. Other threads of the process may have stood still as well, so the messages that have waited for them
+/// A long absence. Other threads of the process may have been stopped as well, so the messages that have waited for them
 /// reach the loop a little later. So do those of connections that were not accepted yet.
 #[derive(Debug)]
 struct Stall {

@@ -181,7 +181,7 @@ impl Sources {
         all.filter(|(_, count)| *count > 0).collect()
     }
 
-    /// Returns the refused messages by the label of their code, and omits zeros.
+    /// Returns the refused attempts to send by the label of their code, and omits zeros.
     pub(crate) fn refused_sends(&self) -> BTreeMap<String, u64> {
         let mut refused = self.by_code(|stats| &stats.refused_sends);
         for (code, count) in

@@ -4,10 +4,13 @@
 //! durations. "Recent" means the last 5 minutes. A figure that is not known is `null`. Users appear as the last eight
 //! digits of their id. All texts are plain text.
 
+pub mod incidents;
+
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use self::incidents::Incident;
 pub use crate::buckets::Buckets;
 
 /// Number of columns into which every range of time is divided.
@@ -41,6 +44,12 @@ pub struct Overview {
     pub shards: Vec<Shard>,
     /// Messages of the range, at most of the last hour, oldest first.
     pub samples: Vec<Sample>,
+    /// The same for probes that missed the objective. They count in no figure about messages.
+    #[serde(default)]
+    pub probes: Vec<Sample>,
+    /// The incidents of the range and the newest 100, the one that began last first.
+    #[serde(default)]
+    pub incidents: Vec<Incident>,
     /// The ten clients that waited longest recently, slowest first.
     pub clients: Vec<Client>,
     /// Sessions that have ended in the last hour, most frequent code first.
@@ -71,8 +80,8 @@ pub struct Objective {
     pub share: f64,
 }
 
-/// The first word of the headline.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+/// The first word of the headline, from the best to the worst.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Level {
     #[default]
@@ -81,6 +90,19 @@ pub enum Level {
     Slow,
     Degraded,
     Down,
+}
+
+impl Level {
+    /// Returns the word as it is shown.
+    pub fn word(self) -> &'static str {
+        match self {
+            Self::Ok => "OK",
+            Self::Unknown => "Unknown",
+            Self::Slow => "Slow",
+            Self::Degraded => "Degraded",
+            Self::Down => "Down",
+        }
+    }
 }
 
 /// The verdict. `docs/operate/operations-page.md` has the rules.
@@ -105,7 +127,7 @@ pub struct Diagnosis {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Cause {
-    /// Syncs of its log take long.
+    /// Syncs of its log take long, or its disk is full.
     Disk,
     /// Its threads wait for a processor, or use all that they have.
     Cpu,
@@ -113,6 +135,18 @@ pub enum Cause {
     Paused,
     /// It does not answer.
     Silent,
+}
+
+impl Cause {
+    /// Returns its name in JSON.
+    pub fn label(self) -> &'static str {
+        match self {
+            Self::Disk => "disk",
+            Self::Cpu => "cpu",
+            Self::Paused => "paused",
+            Self::Silent => "silent",
+        }
+    }
 }
 
 /// A condition that needs attention.
@@ -136,13 +170,13 @@ pub struct Figures {
     pub messages: u64,
     /// Those of them that took longer than the objective.
     pub late: u64,
-    /// Messages that were refused through the server's fault: unavailable, busy, overloaded and the like.
+    /// Messages that were refused through the server's fault, such as unavailable or busy, and not stored by a retry.
     pub refused: u64,
     /// How many times too fast late and refused messages use the error budget.
     pub burn: f64,
     /// Share of the error budget that is left, from 0 to 1.
     pub budget_left: f64,
-    /// Start of the budget's period: 30 days ago, or the start of the oldest node if that is later.
+    /// Start of the budget's period: 30 days ago, or the start of the oldest history if that is later.
     pub budget_since_unix_ms: u64,
     /// Open sessions on the nodes that answer.
     pub sessions: u64,
@@ -162,6 +196,8 @@ pub struct Node {
     pub silent: Option<Silence>,
     /// `null` if it has never answered.
     pub started_unix_ms: Option<u64>,
+    /// The start of its figures, which may be that of an earlier process.
+    pub history_since_unix_ms: Option<u64>,
     pub drain: Option<Drain>,
     pub sessions: u64,
     /// Recent p99 of the time that a message spends on this node, from samples.

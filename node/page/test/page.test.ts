@@ -170,6 +170,32 @@ scenario("foreign text stays text, and other objectives, gateways and drains are
   await phone.context().close();
 });
 
+scenario("an incident is listed, and its time shows its cause and labels probes", SKIP, async () => {
+  const data = await (await fetch(`${origin}/overview?minutes=15`)).json();
+  const incident = (minutesAgo: number, headline: string) => ({
+    ...{ began_unix_ms: data.unix_ms - minutesAgo * 60_000, ended_unix_ms: data.unix_ms - minutesAgo * 60_000 + 3000 },
+    ...{ level: "slow", headline, reason: "It did not run.", stages: ["decode"], node: 2, cause: "paused" },
+    ...{ is_ongoing: false, judged_unix_ms: data.unix_ms, messages: 1000, late: 250, refused: 0, slowest_ms: 3000 },
+  });
+  data.incidents = [1, 2, 3, 4].map((minutes) => ({ ...incident(minutes, "Apply on node 3"), node: 3 }));
+  data.incidents.push(incident(10, "Node 2 was paused"));
+  const ms = [3000, ...Array(9).fill(0)];
+  data.probes = [{ unix_ms: data.incidents[4].ended_unix_ms, gateway: 2, leader: 3, weight: 1, ms }];
+
+  const window = await openWindow(browser, "about:blank");
+  await window.route("**/overview?*", (route) => route.fulfill({ json: data }));
+  await window.goto(origin);
+  await window.getByRole("button", { name: "Show 1 more" }).click();
+  await shows("#incidents", /Slow: Node 2 was paused 2 paused 25\.0 % [\d :-]+ 3 s/, window);
+  await window.getByRole("link", { name: "Node 2 was paused" }).click();
+  await shows("#slowest", /Slow: Node 2 was paused It did not run\..* probe node 2/, window);
+  await shows("#stage-answer, #node-answer", /^Read and decode Node 2$/, window);
+  await window.locator("#verdict").hover();
+  await window.locator("#tip").waitFor({ state: "hidden" });
+  await inspect(window, "ops-incident");
+  await window.context().close();
+});
+
 scenario("the page is readable with two of three nodes dead", SKIP, async () => {
   for (const { pid } of cluster.nodes.slice(1)) process.kill(pid, "SIGKILL");
   await page.reload();

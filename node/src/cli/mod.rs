@@ -19,6 +19,7 @@ use std::path::PathBuf;
 use clap::builder::NonEmptyStringValueParser;
 use clap::error::{ContextKind, ContextValue};
 use clap::{Args, FromArgMatches, Parser, Subcommand, ValueEnum};
+use throng_ops::moment::Moment;
 use throng_wire::DeviceId;
 
 pub(crate) use self::address::ops_address;
@@ -493,7 +494,10 @@ pub(crate) struct TopArgs {
     /// Print everything once and exit. This is the default if the output is not a terminal.
     #[arg(long)]
     pub(crate) once: bool,
-    /// Print the data of the operations page as JSON and exit.
+    /// Show the incident of a past time and exit: 14:05, "2026-03-01 14:05 UTC" or "10m ago", up to a month back.
+    #[arg(long, value_name = "TIME", allow_hyphen_values = true)]
+    pub(crate) at: Option<Moment>,
+    /// Print the data of the operations page, or that of --at, as JSON and exit.
     #[arg(long)]
     pub(crate) json: bool,
 }

@@ -48,6 +48,8 @@ fn probes_show_a_gateway_that_stutters_or_is_gone() {
     let events = count("throng_events_total ");
     rig::wait("more are answered", || answered().filter(|probes| *probes > first + 1.0));
     assert_eq!(count("throng_events_total "), events, "probes store nothing");
+    let is_refusal = |line: &str| line.starts_with("throng_refusals_total") && !line.ends_with(" 0");
+    assert!(!gateway.metrics().lines().any(is_refusal), "probes are not refused messages");
 
     let is_done = AtomicBool::new(false);
     thread::scope(|scope| {
@@ -64,6 +66,11 @@ fn probes_show_a_gateway_that_stutters_or_is_gone() {
             let alerts = overview["diagnosis"]["alerts"].to_string();
             overview["diagnosis"]["level"] == "slow" && alerts.contains("ThrongProbesFail")
         });
+        let seen =
+            wait_for(&router, "late probes are listed", |overview| overview["probes"][0]["gateway"] == 11);
+        assert!(!seen["probes"].to_string().contains("unchanged"), "{}", seen["probes"]);
+        assert!(seen["samples"][0].is_null(), "{}", seen["samples"]);
+        assert_eq!([&seen["figures"]["messages"], &seen["figures"]["refused"]], [0, 0]);
     });
     gateway.kill();
     let lost = r#"throng_probes_total{node="11",outcome="lost"}"#;

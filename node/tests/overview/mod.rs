@@ -1,6 +1,7 @@
 //! The operations page and `throng top` on real nodes.
 
 mod faults;
+mod incidents;
 mod traffic;
 
 use std::fs;

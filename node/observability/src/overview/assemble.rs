@@ -3,13 +3,14 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use throng_ops::overview::{Axis, COLUMNS, Closed, Closes, Event, Figures, Overview, Shard};
+use throng_ops::overview::incidents::Incident;
+use throng_ops::overview::{Axis, COLUMNS, Closed, Closes, Event, Figures, Overview, Sample, Shard};
 use throng_wire::code::CODES;
 
 use super::clients::rank;
 use super::cluster::{Cluster, ShardView, sum_by_name};
 use super::diagnosis::diagnose;
-use super::limits::{BUDGET_MS, CLOSED_PER_CODE_MAX, MINUTE_MS, RECENT_MS};
+use super::limits::{BUDGET_MS, CLOSED_PER_CODE_MAX, INCIDENTS_SHOWN, MINUTE_MS, RECENT_MS};
 use super::nodes::describe;
 use super::report::Counts;
 use super::room::{bytes_per_session, room};
@@ -25,7 +26,7 @@ pub(super) fn axis(minutes: u64, now: u64) -> Axis {
 }
 
 /// Returns the answer, without the ids of the cluster and the serving node.
-pub(super) fn assemble(cluster: &Cluster, minutes: u64) -> Overview {
+pub(super) fn assemble(cluster: &Cluster, minutes: u64, incidents: Vec<Incident>) -> Overview {
     let axis = axis(minutes, cluster.now);
     let samples = cluster.samples_since(axis.start_unix_ms);
     let mut clients = Vec::new();
@@ -43,10 +44,12 @@ pub(super) fn assemble(cluster: &Cluster, minutes: u64) -> Overview {
         axis,
         objective: cluster.objective,
         diagnosis: diagnose(cluster),
+        incidents: shown(incidents, axis),
         figures: figures(cluster),
         nodes: cluster.members.iter().map(|member| describe(cluster, member, &samples, axis)).collect(),
         shards: cluster.shards().into_iter().zip(0..).map(shard).collect(),
         samples: samples.into_iter().cloned().collect(),
+        probes: probes(cluster),
         clients,
         closes: closes(cluster),
         closed: closed(cluster),
@@ -62,12 +65,12 @@ fn figures(cluster: &Cluster) -> Figures {
     let counts = cluster.counts();
     let mut budget = Counts::default();
     members.iter().for_each(|member| budget += member.report.budget);
-    let started = members.iter().filter_map(|member| member.report.started_unix_ms).min().unwrap_or(*now);
+    let started = members.iter().filter_map(|member| member.report.history_since()).min().unwrap_or(*now);
     let mut figures = Figures {
         seconds: now.saturating_sub(started).clamp(1, RECENT_MS) as f64 / 1e3,
         messages: counts.messages,
         late: counts.late,
-        refused: counts.refused,
+        refused: counts.unstored(),
         burn: counts.burn(objective.share),
         budget_left: (1.0 - budget.burn(objective.share)).max(0.0),
         budget_since_unix_ms: started.max(now.saturating_sub(BUDGET_MS)),
@@ -82,6 +85,21 @@ fn figures(cluster: &Cluster) -> Figures {
         }
     }
     figures
+}
+
+fn probes(cluster: &Cluster) -> Vec<Sample> {
+    let mut probes: Vec<_> =
+        cluster.members.iter().flat_map(|member| &member.report.slow_probes).cloned().collect();
+    probes.sort_by_key(|probe| probe.unix_ms);
+    probes
+}
+
+/// Keeps the newest incidents, and those of the range.
+fn shown(incidents: Vec<Incident>, axis: Axis) -> Vec<Incident> {
+    let is_shown = |(place, incident): &(usize, Incident)| {
+        *place < INCIDENTS_SHOWN || incident.ended_unix_ms >= axis.start_unix_ms
+    };
+    incidents.into_iter().enumerate().filter(is_shown).map(|(_, incident)| incident).collect()
 }
 
 fn closes(cluster: &Cluster) -> Vec<Closes> {

@@ -29,8 +29,8 @@ impl Clients {
     }
 
     /// Adds what a gateway loop has noted.
-    pub(super) fn add(&mut self, now: u64, notes: &Notes, probes: &[UserId]) {
-        for sample in notes.samples.iter().filter(|sample| !probes.contains(&sample.user)) {
+    pub(super) fn add(&mut self, now: u64, notes: &Notes) {
+        for sample in notes.samples.iter().filter(|sample| !sample.is_probe) {
             self.note_wait(now, sample.user, [sample.total().as_secs_f64() * 1e3, 0.0], 0);
         }
         for backlog in &notes.backlogs {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use serde::{Deserialize, Serialize};
 use throng_ops::overview::{Axis, Buckets, Series};
 use throng_runtime::latency::Stage;
 
@@ -9,7 +10,7 @@ use super::limits::{BUDGET_MS, DAY_MS, HOUR_MS, RECENT_MS, TIERS};
 use super::report::{Beat, Counts, Delays, Logins, Report, Usage};
 use super::tier::Tier;
 
-/// The quantities that the history keeps.
+/// The quantities that the history keeps. The journal stores them by their places, so add new ones at the end.
 pub(super) const QUANTITIES: [Stage; 19] = [
     Stage::Decode,
     Stage::Link,
@@ -33,7 +34,8 @@ pub(super) const QUANTITIES: [Stage; 19] = [
 ];
 
 /// The measurements of one interval.
-#[derive(Debug, Default)]
+#[derive(Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
 pub(super) struct Slot {
     /// In the order of [`QUANTITIES`].
     pub(super) latencies: [Buckets; QUANTITIES.len()],
@@ -44,6 +46,7 @@ pub(super) struct Slot {
     pub(super) closes: BTreeMap<String, u64>,
     /// Free disk space at the first reading of the interval.
     pub(super) disk_free_bytes: Option<u64>,
+    pub(super) is_disk_full: bool,
 }
 
 impl Slot {
@@ -56,6 +59,13 @@ impl Slot {
             *self.closes.entry(code.clone()).or_default() += count;
         }
         self.disk_free_bytes = self.disk_free_bytes.or(other.disk_free_bytes);
+        self.is_disk_full |= other.is_disk_full;
+    }
+
+    /// Whether it has neither messages nor a sign of trouble.
+    pub(super) fn is_idle(&self) -> bool {
+        let Beat { counts, syncs, timers, is_disk_full, .. } = self.beat(0);
+        counts == Counts::default() && syncs.seconds + timers.seconds == 0.0 && !is_disk_full
     }
 
     fn sum<'a>(slots: impl Iterator<Item = (u64, &'a Self)>) -> Self {
@@ -75,7 +85,8 @@ impl Slot {
     fn beat(&self, unix_ms: u64) -> Beat {
         let delays = |of| self.used().find(|(stage, _)| *stage == of).map(|(_, buckets)| Delays::of(buckets));
         let [syncs, timers] = [Stage::LogSync, Stage::LoopDelay].map(|of| delays(of).unwrap_or_default());
-        Beat { unix_ms, counts: self.counts, logins: self.logins, usage: self.usage, syncs, timers }
+        let Self { counts, logins, usage, is_disk_full, .. } = *self;
+        Beat { unix_ms, counts, logins, usage, syncs, timers, is_disk_full }
     }
 }
 

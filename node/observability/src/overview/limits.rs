@@ -20,8 +20,30 @@ pub(super) const RECENT_MS: u64 = 5 * MINUTE_MS;
 /// The time that counts as the present: for the use of processors, and to tell whether an incident is over.
 pub(super) const PRESENT_MS: u64 = 30_000;
 
-/// How often one node applies the rules of the headline for `throng_cluster_degraded`.
+/// How often the rules of the headline are applied for the records of incidents, and for `throng_cluster_degraded`.
 pub(super) const JUDGE_EVERY: Duration = Duration::from_secs(15);
+
+/// A node that has started copies the incidents of the others after this time, in which it learns their addresses.
+pub(super) const FIRST_COPY_AFTER: Duration = Duration::from_secs(2);
+
+/// Incidents that a node keeps. One takes about 500 bytes, so all take 1 MB.
+pub(super) const INCIDENTS_MAX: usize = 2_000;
+
+/// Incidents that an overview contains even if they are older than its range.
+pub(super) const INCIDENTS_SHOWN: usize = 100;
+
+/// An incident that lasted until less than this time ago may go on: the figures of a node take that long to arrive.
+pub(super) const ONGOING_MS: u64 = 5_000;
+
+/// Minimum time between two writes of the file of incidents.
+pub(super) const SAVE_INCIDENTS_EVERY: Duration = Duration::from_secs(5);
+
+/// Size of each of the two files with a node's figures. A busy node adds about 3 kB a second, so they cover at least 20
+/// minutes. An idle one adds nothing.
+pub(super) const JOURNAL_FILE_BYTES: u64 = 4 << 20;
+
+/// Entries that may wait for the disk: about a minute of them, or 1 MB at most.
+pub(super) const JOURNAL_QUEUE_MAX: usize = 64;
 
 /// The period of the error budget.
 pub(super) const BUDGET_MS: u64 = 30 * DAY_MS;

@@ -4,6 +4,7 @@
 //!  totals, notes ─► record ─┐                       ┌─ other nodes: GET /overview/node
 //!                           ├─► Report ─► Cluster ◄─┘
 //!  router loop ───► watch ──┘                └─► assemble, diagnosis ─► GET /overview ─► the page, `throng top`
+//!                                                             └─► incidents ◄─► other nodes: GET /incidents/node
 //! ```
 
 mod assemble;
@@ -11,6 +12,9 @@ mod clients;
 mod cluster;
 mod diagnosis;
 mod history;
+mod incidents;
+mod journal;
+mod judge;
 mod limits;
 mod lockout;
 mod nodes;
@@ -25,7 +29,6 @@ mod totals;
 mod watch;
 
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
 use std::time::Instant;
 
 use axum::Router;
@@ -35,41 +38,55 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use bytes::Bytes;
 use serde::Serialize;
+use throng_ops::overview::incidents::IncidentList;
 use throng_ops::overview::{Objective, Overview};
 use throng_runtime::unix_millis;
 use tokio::sync::Mutex;
 use tokio::task::spawn_blocking;
 
 use self::cluster::Cluster;
-use self::limits::{JUDGE_EVERY, RANGES, REUSE_FOR};
+use self::incidents::Incidents;
+use self::limits::{ASK_TIMEOUT, RANGES, REUSE_FOR};
 use self::peers::{Member, Peers};
 use self::record::Recorder;
 use self::report::Report;
 use crate::sources::Sources;
+
+/// The folder of a data directory that keeps the incidents and the newest figures.
+pub const HISTORY_DIR: &str = "history";
 
 struct Service {
     sources: Arc<Sources>,
     recorder: Arc<Recorder>,
     known: tokio::sync::watch::Receiver<watch::Known>,
     peers: Peers,
+    incidents: Arc<Incidents>,
     overviews: Answers,
     reports: Answers,
+    all_incidents: Answers,
+    own_incidents: Answers,
 }
 
 /// Starts recording the history of this node, and returns the routes that show it.
 pub(crate) fn start(sources: &Arc<Sources>) -> Router {
+    let dir = sources.gauges.storage.as_ref().map(|(data_dir, _)| data_dir.join(HISTORY_DIR));
     let service = Arc::new(Service {
         sources: Arc::clone(sources),
-        recorder: Recorder::start(Arc::clone(sources)),
+        recorder: Recorder::start(Arc::clone(sources), dir.as_deref()),
         known: watch::start(Arc::clone(sources)),
         peers: Peers::default(),
+        incidents: Incidents::start(dir.as_deref()),
         overviews: Answers::default(),
         reports: Answers::default(),
+        all_incidents: Answers::default(),
+        own_incidents: Answers::default(),
     });
     tokio::spawn(Arc::clone(&service).judge());
     Router::new()
         .route("/overview", get(overview))
         .route("/overview/node", get(report))
+        .route("/incidents", get(all_incidents))
+        .route("/incidents/node", get(own_incidents))
         .with_state(service)
         .merge(page::routes())
 }
@@ -85,6 +102,14 @@ async fn report(State(service): State<Arc<Service>>, uri: Uri) -> Response {
     service.reports.get(&uri, make).await
 }
 
+async fn all_incidents(State(service): State<Arc<Service>>, uri: Uri) -> Response {
+    service.all_incidents.get(&uri, |_| Arc::clone(&service).all_incidents()).await
+}
+
+async fn own_incidents(State(service): State<Arc<Service>>, uri: Uri) -> Response {
+    service.own_incidents.get(&uri, |_| Arc::clone(&service).own_incidents()).await
+}
+
 impl Service {
     fn report(&self, minutes: u64) -> Report {
         let router = self.known.borrow().router.clone();
@@ -94,26 +119,34 @@ impl Service {
     async fn overview(self: Arc<Self>, minutes: u64) -> Option<Bytes> {
         let served_by = self.sources.ready.node;
         let id = self.sources.cluster.clone();
+        let incidents = Arc::clone(&self.incidents);
         let assemble = move |cluster: &Cluster| {
-            json(&Overview { cluster: id, served_by, ..assemble::assemble(cluster, minutes) })
+            json(&Overview {
+                cluster: id,
+                served_by,
+                ..assemble::assemble(cluster, minutes, incidents.all())
+            })
         };
         self.examine(minutes, assemble).await?
     }
 
-    /// Makes a metric of the headline, so that each of its rules has an alert. That asks all nodes, so only the leader of the
-    /// first shard does it. A shard without a leader has another alert.
-    async fn judge(self: Arc<Self>) {
-        loop {
-            tokio::time::sleep(JUDGE_EVERY).await;
-            let leader =
-                self.known.borrow().router.as_ref().and_then(|router| Some(router.shards.first()?.leader));
-            let is_degraded = leader == Some(self.sources.ready.node)
-                && Arc::clone(&self).examine(RANGES[0], diagnosis::is_degraded).await == Some(true);
-            self.sources.is_cluster_degraded.store(is_degraded, Ordering::Relaxed);
-        }
+    /// Returns the incidents of the cluster, up to the present.
+    async fn all_incidents(self: Arc<Self>) -> Option<Bytes> {
+        tokio::join!(self.copy_from_all(), Arc::clone(&self).examine(RANGES[0], |_| ())).1?;
+        self.own_incidents().await
     }
 
-    /// Collects the reports of all nodes, and reads them on a blocking thread.
+    async fn own_incidents(self: Arc<Self>) -> Option<Bytes> {
+        let list = move || IncidentList {
+            cluster: self.sources.cluster.clone(),
+            served_by: self.sources.ready.node,
+            unix_ms: unix_millis(),
+            incidents: self.incidents.all(),
+        };
+        spawn_blocking(move || json(&list())).await.ok()?
+    }
+
+    /// Collects the reports of all nodes, records their incidents, and reads them on a blocking thread.
     async fn examine<T: Send + 'static>(
         self: Arc<Self>,
         minutes: u64,
@@ -123,19 +156,22 @@ impl Service {
         let nodes = self.known.borrow().nodes.clone();
         let mut targets = peers::targets(&nodes, &self.sources.separate_gateways(&nodes));
         targets.remove(&own);
+        let began = Instant::now();
         let mut members = self.peers.ask(&self.sources.cluster, targets, minutes).await;
+        // If this node was paused while it asked, the others only seem to be silent.
+        let has_stalled = began.elapsed() > 2 * ASK_TIMEOUT;
         let read = spawn_blocking(move || {
             members.push(Member { id: own, silent: None, report: Arc::new(self.report(minutes)) });
             members.sort_by_key(|member| member.id);
             let latency = &self.sources.latency;
             let objective =
                 Objective { ms: latency.objective.as_millis() as f64, share: latency.objective_share };
-            read(&Cluster {
-                now: unix_millis(),
-                objective,
-                members,
-                gateways: self.sources.program.gateways(),
-            })
+            let cluster =
+                Cluster { now: unix_millis(), objective, members, gateways: self.sources.program.gateways() };
+            if !has_stalled {
+                self.incidents.add(diagnosis::incidents(&cluster));
+            }
+            read(&cluster)
         });
         read.await.ok()
     }

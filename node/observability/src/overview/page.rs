@@ -31,6 +31,7 @@ const SCRIPTS: &[(&str, &str)] = &[
     embedded!("heat.js"),
     embedded!("histogram.js"),
     embedded!("hlog.js"),
+    embedded!("incidents.js"),
     embedded!("latency.js"),
     embedded!("markup.js"),
     embedded!("model.js"),

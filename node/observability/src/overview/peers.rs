@@ -5,8 +5,10 @@ use std::io::{self, Read};
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, PoisonError};
 
+use serde::de::DeserializeOwned;
 use throng_ops::members::NodeView;
 use throng_ops::overview::Silence;
+use throng_ops::overview::incidents::{Incident, IncidentList};
 use throng_ops::status::GatewayView;
 use throng_ops::{Error, client};
 use throng_runtime::unix_millis;
@@ -118,7 +120,7 @@ enum Problem {
 /// Fetches the report of a node. Blocks for up to [`ASK_TIMEOUT`].
 fn ask(cluster: &str, id: u64, target: &Target, minutes: u64) -> Result<Report, NoReport> {
     let ops = target.ops.ok_or(NoReport::NoPort)?;
-    let problem = match fetch(ops, minutes) {
+    let problem = match fetch::<Report>(ops, &format!("/overview/node?minutes={minutes}")) {
         Ok(report) if report.cluster != cluster => Problem::OtherCluster,
         Ok(report) if report.node != id => Problem::OtherNode(report.node),
         Ok(report) => return Ok(report),
@@ -128,8 +130,14 @@ fn ask(cluster: &str, id: u64, target: &Target, minutes: u64) -> Result<Report, 
     Err(NoReport::At { ops, problem, advice: if target.is_hidden { advice } else { "" } })
 }
 
-fn fetch(ops: SocketAddr, minutes: u64) -> Result<Report, Problem> {
-    let answer = client::get_within(ops, &format!("/overview/node?minutes={minutes}"), ASK_TIMEOUT);
+/// Fetches the incidents that a node knows. Blocks for up to [`ASK_TIMEOUT`].
+pub(super) fn incidents(cluster: &str, id: u64, target: &Target) -> Option<Vec<Incident>> {
+    let list: IncidentList = fetch(target.ops?, "/incidents/node").ok()?;
+    (list.cluster == cluster && list.served_by == id).then_some(list.incidents)
+}
+
+fn fetch<T: DeserializeOwned>(ops: SocketAddr, path: &str) -> Result<T, Problem> {
+    let answer = client::get_within(ops, path, ASK_TIMEOUT);
     let answer = answer.map_err(|error| match error {
         Error::TimedOut(..) => Problem::TimedOut,
         Error::Unreachable(_, error) => Problem::Unreachable(error.kind()),

@@ -1,5 +1,6 @@
 //! Keeps the history of this node. Nothing here waits for a loop, so it continues while one hangs.
 
+use std::path::Path;
 use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -13,6 +14,7 @@ use tokio::sync::broadcast::error::RecvError;
 use super::assemble::axis;
 use super::clients::Clients;
 use super::history::History;
+use super::journal::{self, Addition, Entry, Journal};
 use super::limits::{BEAT_MS, UNREACHED_MS};
 use super::lockout::Lockout;
 use super::report::Report;
@@ -25,6 +27,9 @@ use crate::sources::Sources;
 pub(super) struct Recorder {
     sources: Arc<Sources>,
     started_unix_ms: u64,
+    /// The time of the oldest figures from an earlier process.
+    restored_unix_ms: Option<u64>,
+    journal: Option<Journal>,
     state: Mutex<State>,
 }
 
@@ -40,16 +45,32 @@ struct State {
     lockout: Lockout,
     history: History,
     samples: Samples,
+    slow_probes: Samples,
     clients: Clients,
 }
 
+impl State {
+    /// Adds the figures of earlier processes, and returns the time of the oldest.
+    fn restore(&mut self, dir: &Path, now: u64) -> Option<u64> {
+        let mut oldest = None;
+        for Entry { unix_ms, addition } in journal::read(dir).filter(|entry| entry.unix_ms <= now) {
+            oldest.get_or_insert(unix_ms);
+            match addition {
+                Addition::Slot(slot) => self.history.add(unix_ms, &slot),
+                Addition::Samples(samples) => drop(self.samples.add(unix_ms, &samples)),
+            }
+        }
+        oldest
+    }
+}
+
 impl Recorder {
-    /// Starts recording, until the process ends.
-    pub(super) fn start(sources: Arc<Sources>) -> Arc<Self> {
+    /// Starts recording, until the process ends. With a directory, the history continues that of the last process.
+    pub(super) fn start(sources: Arc<Sources>, dir: Option<&Path>) -> Arc<Self> {
         let node = sources.ready.node;
         let objective_ms = sources.latency.objective.as_secs_f64() * 1e3;
         sources.events.note(format!("node {node} started"));
-        let state = Mutex::new(State {
+        let mut state = State {
             totals: Totals::zero(&sources),
             sessions: 0,
             certificate_end: None,
@@ -58,9 +79,17 @@ impl Recorder {
             lockout: Lockout::default(),
             history: History::new(),
             samples: Samples::new(objective_ms),
+            slow_probes: Samples::new(objective_ms),
             clients: Clients::new(node, objective_ms),
+        };
+        let started_unix_ms = unix_millis();
+        let restored_unix_ms = dir.and_then(|dir| state.restore(dir, started_unix_ms));
+        let journal = dir.map(Journal::start).transpose().unwrap_or_else(|error| {
+            tracing::warn!(%error, "cannot start to save the figures of the operations page");
+            None
         });
-        let recorder = Arc::new(Self { sources, started_unix_ms: unix_millis(), state });
+        let recorder =
+            Arc::new(Self { sources, started_unix_ms, restored_unix_ms, journal, state: Mutex::new(state) });
         tokio::spawn(Arc::clone(&recorder).run());
         recorder
     }
@@ -98,20 +127,39 @@ impl Recorder {
     fn add_notes(&self, collected: &Collected) {
         let now = unix_millis();
         let node = self.sources.ready.node;
-        let probes = crate::probes::users(&self.sources);
         let mut state = self.lock();
-        collected.iter().for_each(|(_, notes)| state.clients.add(now, notes, &probes));
-        let samples = collected.iter().flat_map(|(_, notes)| &notes.samples);
-        state.samples.add(now, &samples.map(|sample| convert(sample, node)).collect::<Vec<_>>());
+        collected.iter().for_each(|(_, notes)| state.clients.add(now, notes));
+        let [messages, probes] = [false, true].map(|is_probe| {
+            let all = collected.iter().flat_map(|(_, notes)| &notes.samples);
+            Vec::from_iter(
+                all.filter(|sample| sample.is_probe == is_probe).map(|sample| convert(sample, node)),
+            )
+        });
+        state.slow_probes.add(now, &probes);
+        let kept = state.samples.add(now, &messages);
+        if !kept.is_empty() {
+            self.save(now, Addition::Samples(kept));
+        }
+    }
+
+    fn save(&self, unix_ms: u64, addition: Addition) {
+        if let Some(journal) = &self.journal {
+            journal.add(Entry { unix_ms, addition });
+        }
     }
 
     /// Adds everything since the last reading to the history.
     fn measure(&self, state: &mut State) {
         let now = unix_millis();
-        let totals = Totals::read(&self.sources);
+        let totals = Totals::read(&self.sources, &state.totals);
         // A reading at the end of a slot belongs to that slot, not to the next.
         let passed_ms = totals.at.duration_since(state.totals.at).as_millis() as u64;
-        state.history.add(now.saturating_sub(passed_ms.min(BEAT_MS) / 2), &totals.since(&state.totals));
+        let unix_ms = now.saturating_sub(passed_ms.min(BEAT_MS) / 2);
+        let slot = totals.since(&state.totals);
+        state.history.add(unix_ms, &slot);
+        if !slot.is_idle() {
+            self.save(unix_ms, Addition::Slot(Box::new(slot)));
+        }
         state.totals = totals;
         self.follow_drain(now, state);
         self.follow_links(now, state);
@@ -181,6 +229,8 @@ impl Recorder {
             node: sources.ready.node,
             zone: sources.zone.clone(),
             started_unix_ms: Some(self.started_unix_ms),
+            restored_unix_ms: self.restored_unix_ms,
+            is_disk_full: state.totals.is_disk_full,
             measures_messages: sources.latency.is_recorded && !sources.loops.is_empty(),
             sessions: state.sessions,
             connection_bytes: sources.connection_bytes(),
@@ -202,6 +252,7 @@ impl Recorder {
             is_cut_off: sources.program.drain().is_cut_off,
             probes: sources.probes.summaries(),
             samples: state.samples.of_range(axis, now),
+            slow_probes: state.slow_probes.of_range(axis, now),
             events: sources.events.since(axis.start_unix_ms),
             ..Report::default()
         };

@@ -19,6 +19,8 @@ pub(super) struct Report {
     pub(super) node: u64,
     pub(super) zone: String,
     pub(super) started_unix_ms: Option<u64>,
+    /// The time of its oldest figures, if they are from an earlier process.
+    pub(super) restored_unix_ms: Option<u64>,
     /// Whether the node has the gateway role and records latencies. Only such nodes see whole messages.
     pub(super) measures_messages: bool,
     pub(super) sessions: u64,
@@ -27,6 +29,8 @@ pub(super) struct Report {
     pub(super) memory_bytes: u64,
     pub(super) resources: Resources,
     pub(super) disk_bytes_per_day: Option<u64>,
+    /// Whether it refuses writes for lack of space.
+    pub(super) is_disk_full: bool,
     /// Seconds until the peer certificate expires, if there is one.
     pub(super) certificate_seconds: Option<u64>,
     /// A name for which clients get no valid certificate.
@@ -65,6 +69,8 @@ pub(super) struct Report {
     pub(super) closes: BTreeMap<String, u64>,
     pub(super) closes_yesterday: Option<BTreeMap<String, u64>>,
     pub(super) samples: Vec<Sample>,
+    /// Probes of other nodes that missed the objective here.
+    pub(super) slow_probes: Vec<Sample>,
     pub(super) clients: Vec<Client>,
     /// Users with a late sample in the last 5 minutes.
     pub(super) waited: u64,
@@ -120,6 +126,7 @@ pub(super) struct Beat {
     pub(super) syncs: Delays,
     /// Timers of the loops.
     pub(super) timers: Delays,
+    pub(super) is_disk_full: bool,
 }
 
 /// Outcomes of messages.
@@ -129,19 +136,33 @@ pub(super) struct Counts {
     /// Acknowledged messages, including the late ones.
     pub(super) messages: u64,
     pub(super) late: u64,
-    /// Messages refused through the server's fault.
+    /// Messages refused through the server's fault, each counted at its first attempt.
     pub(super) refused: u64,
+    /// Later attempts that were refused too.
+    pub(super) refused_again: u64,
+    /// Acknowledged messages that were refused before.
+    pub(super) retried: u64,
 }
 
 impl Counts {
+    /// Returns the number of messages that were refused, and that no retry has stored.
+    pub(super) fn unstored(self) -> u64 {
+        self.refused.saturating_sub(self.retried)
+    }
+
+    /// Returns the number of attempts that were refused.
+    pub(super) fn attempts(self) -> u64 {
+        self.refused.saturating_add(self.refused_again)
+    }
+
     /// Returns the number of messages that missed the objective.
     pub(super) fn bad(self) -> u64 {
-        self.late.saturating_add(self.refused)
+        self.late.saturating_add(self.unstored())
     }
 
     /// Returns the number of all messages.
     pub(super) fn all(self) -> u64 {
-        self.messages.saturating_add(self.refused)
+        self.messages.saturating_add(self.unstored())
     }
 
     /// Returns how many times too fast these messages use the error budget, if `share` of them should be in time.
@@ -155,6 +176,8 @@ impl AddAssign for Counts {
         self.messages = self.messages.saturating_add(other.messages);
         self.late = self.late.saturating_add(other.late);
         self.refused = self.refused.saturating_add(other.refused);
+        self.refused_again = self.refused_again.saturating_add(other.refused_again);
+        self.retried = self.retried.saturating_add(other.retried);
     }
 }
 
@@ -236,6 +259,7 @@ impl Report {
             sum.usage += beat.usage;
             sum.syncs += beat.syncs;
             sum.timers += beat.timers;
+            sum.is_disk_full |= beat.is_disk_full;
         }
         sum
     }
@@ -243,6 +267,11 @@ impl Report {
     /// Adds up the beats of the `ms` before `now`.
     pub(super) fn last(&self, ms: u64, now: u64) -> Beat {
         self.during(&(now.saturating_sub(ms)..=u64::MAX))
+    }
+
+    /// Returns the start of its figures.
+    pub(super) fn history_since(&self) -> Option<u64> {
+        self.restored_unix_ms.or(self.started_unix_ms)
     }
 
     /// Returns the recent p99 of a quantity, milliseconds.

@@ -47,14 +47,15 @@ impl Samples {
         Self { objective_ms, kept: VecDeque::new() }
     }
 
-    /// Adds the samples of one second.
-    pub(super) fn add(&mut self, now: u64, samples: &[Sample]) {
+    /// Adds the samples of one second, and returns those that are kept of them.
+    pub(super) fn add(&mut self, now: u64, samples: &[Sample]) -> Vec<Sample> {
         let new = self.thin(samples.iter().collect());
         let is_old = |sample: &Sample| sample.unix_ms + HOUR_MS < now;
         while self.kept.len() + new.len() > SAMPLES_MAX || self.kept.front().is_some_and(is_old) {
             self.kept.pop_front();
         }
-        self.kept.extend(new);
+        self.kept.extend(new.iter().cloned());
+        new
     }
 
     /// Returns a bounded number of samples that represent the messages of a range.

@@ -3,28 +3,28 @@
 use std::collections::BTreeMap;
 use std::time::Instant;
 
+use throng_gateway_core::SERVER_FAULTS;
 use throng_ops::buckets::{BUCKETS, Buckets, bucket_of};
 use throng_ops::overview::Sample;
 use throng_ops::status::Resources;
 use throng_runtime::latency::Stage;
-use throng_wire::Code;
+use throng_storage::Space;
 
 use super::history::{QUANTITIES, Slot};
 use super::report::{Counts, Logins, Usage};
 use crate::sources::Sources;
 
-/// Refusals that use the error budget. The others are the client's fault.
-const FAULTS: [Code; 4] = [Code::UNAVAILABLE, Code::BUSY, Code::OVERLOADED, Code::INTERNAL];
-
 /// Whether the objective covers a message: it was acknowledged, or refused through the server's fault.
 pub(super) fn is_covered(sample: &Sample) -> bool {
-    sample.refusal.as_ref().is_none_or(|label| FAULTS.iter().any(|code| code.label() == label))
+    sample.refusal.as_ref().is_none_or(|label| SERVER_FAULTS.iter().any(|code| code.label() == label))
 }
 
 /// Everything that a node has counted since its start.
 pub(super) struct Totals {
     pub(super) at: Instant,
     pub(super) resources: Resources,
+    /// Whether the node refuses writes for lack of space.
+    pub(super) is_disk_full: bool,
     /// In the order of [`QUANTITIES`].
     latencies: Vec<[u64; BUCKETS]>,
     counts: Counts,
@@ -38,6 +38,7 @@ impl Totals {
         Self {
             at: Instant::now(),
             resources: sources.gauges.read(),
+            is_disk_full: false,
             latencies: vec![[0; BUCKETS]; QUANTITIES.len()],
             counts: Counts::default(),
             logins: Logins::default(),
@@ -46,12 +47,19 @@ impl Totals {
     }
 
     /// Reads the totals. It does not wait for any loop.
-    pub(super) fn read(sources: &Sources) -> Self {
+    pub(super) fn read(sources: &Sources, earlier: &Self) -> Self {
         let mut totals = Self { closes: sources.closes(), ..Self::zero(sources) };
-        let refusals = sources.refused_sends();
-        totals.counts.refused = FAULTS.iter().filter_map(|code| refusals.get(code.label())).sum();
-        if let Some(http) = &sources.http {
-            (totals.logins.accepted, totals.logins.failed) = http.figures().accepted_and_failed_logins;
+        let disk = totals.resources.disk_size_bytes.zip(totals.resources.disk_free_bytes);
+        totals.is_disk_full =
+            disk.is_some_and(|(total, free)| Space { total, free }.is_low(earlier.is_disk_full));
+        let refusals = sources.by_code(|stats| &stats.refused_sends);
+        let attempts: u64 = SERVER_FAULTS.iter().filter_map(|code| refusals.get(code.label())).sum();
+        totals.counts.refused = sources.sum(|stats| &stats.failed_sends);
+        totals.counts.refused_again = attempts.saturating_sub(totals.counts.refused);
+        totals.counts.retried = sources.sum(|stats| &stats.retried_sends);
+        if let Some(http) = sources.http.as_ref().map(|http| http.figures()) {
+            (totals.logins.accepted, totals.logins.failed) = http.accepted_and_failed_logins;
+            totals.counts.refused += http.refused_sends.iter().map(|(_, count)| count).sum::<u64>();
         }
 
         let mut histograms = BTreeMap::new();
@@ -65,7 +73,7 @@ impl Totals {
                 totals.latencies[place][usize::from(bucket_of(nanos as f64 / 1e6))] += count;
                 if *stage == Stage::Message {
                     let late = if nanos > objective { count } else { 0 };
-                    totals.counts += Counts { messages: count, late, refused: 0 };
+                    totals.counts += Counts { messages: count, late, ..Counts::default() };
                 }
             }
         }
@@ -85,6 +93,8 @@ impl Totals {
                 messages: count(|counts| counts.messages),
                 late: count(|counts| counts.late),
                 refused: count(|counts| counts.refused),
+                refused_again: count(|counts| counts.refused_again),
+                retried: count(|counts| counts.retried),
             },
             logins: Logins {
                 accepted: self.logins.accepted.saturating_sub(earlier.logins.accepted),
@@ -98,6 +108,7 @@ impl Totals {
             },
             closes: closes.filter(|(_, count)| *count > 0).collect(),
             disk_free_bytes: self.resources.disk_free_bytes,
+            is_disk_full: self.is_disk_full,
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Nodes use each other's client ports as clients do, because a node cannot measure the time before it reads a message
+//! Nodes use each other's client ports as clients do, because a node cannot measure the messages that never reach it
 //! ([decision 0080](../../../../docs/decisions/0080-nodes-probe-each-other.md)).
 //!
 //! ```text
@@ -99,18 +99,6 @@ fn reachable(port: SocketAddr, machine: SocketAddr) -> Option<SocketAddr> {
         ip if ip.is_unspecified() => Some((machine.ip(), port.port()).into()),
         ip => (!ip.is_loopback() || machine.ip().is_loopback()).then_some(port),
     }
-}
-
-/// Returns the name of the user with which one node probes another.
-fn subject(from: u64, to: u64) -> String {
-    format!("probe {from} {to}")
-}
-
-/// Returns the users with which the known gateways probe this process.
-pub(crate) fn users(sources: &Sources) -> Vec<throng_wire::UserId> {
-    let own = sources.ready.node;
-    let nodes = sources.program.gateways().into_iter().map(|gateway| gateway.node).chain([own]);
-    nodes.map(|from| throng_wire::UserId::of(throng_tokens::ISSUER, &subject(from, own))).collect()
 }
 
 #[cfg(test)]

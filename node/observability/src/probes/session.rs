@@ -148,7 +148,7 @@ impl Prober {
         let unfit = |error: &dyn Display| NoSession::Unfit(error.to_string());
         let address = self.target.client;
         let now_s = unix_millis() / 1_000;
-        let subject = super::subject(self.sources.ready.node, self.node);
+        let subject = format!("probe {} {}", self.sources.ready.node, self.node);
         let minter =
             Keyring::read(&self.keys, Duration::ZERO).map_err(|error| unfit(&error))?.into_signer(now_s);
         let token = minter.for_tenant(PROBE_TENANT).mint(&subject, DeviceId(1), now_s, TOKEN_SECONDS);

@@ -1,16 +1,20 @@
 //! `throng top`: the answers of the operations page in a terminal.
 
+mod past;
 mod screen;
 mod tables;
+mod text;
 
 use std::io::{IsTerminal, Write, stdout};
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
 use throng_ops::client::{self, get};
+use throng_ops::moment::Moment;
 use throng_ops::overview::Overview;
 use throng_runtime::{out, outln};
 
+use self::past::Past;
 use self::screen::{Fit, screen};
 use crate::cli::TopArgs;
 use crate::error::Failure;
@@ -22,8 +26,11 @@ const PATH: &str = "/overview?minutes=5";
 /// Shows the overview of a cluster, once or until the process is interrupted.
 ///
 /// # Errors
-/// [`Failure::Runtime`] if the node does not answer the first request.
+/// [`Failure::Runtime`] if the node does not answer the first request, and [`Failure::Config`] for a time without records.
 pub(crate) fn run(args: &TopArgs) -> Result<(), Failure> {
+    if let Some(moment) = args.at {
+        return show_past(args, moment);
+    }
     let body = get(args.ops, PATH)?;
     let overview = parse(args.ops, &body)?;
     if args.json {
@@ -32,6 +39,21 @@ pub(crate) fn run(args: &TopArgs) -> Result<(), Failure> {
         outln!("{}", screen(&overview, Fit::Everything).join("\n"));
     } else {
         refresh(args.ops, overview);
+    }
+    Ok(())
+}
+
+fn show_past(args: &TopArgs, moment: Moment) -> Result<(), Failure> {
+    let body = get(args.ops, "/incidents").map_err(|error| match error {
+        throng_ops::Error::Refused { ops, status, .. } if status == 404 => {
+            Failure::Runtime(format!("{ops} keeps no incidents; ask a node with a newer version"))
+        }
+        other => other.into(),
+    })?;
+    let past = Past::find(client::parse(args.ops, &body, "a list of incidents")?, moment)?;
+    match args.json {
+        true => outln!("{}", serde_json::json!(past)),
+        false => outln!("{}", past.lines().join("\n")),
     }
     Ok(())
 }

@@ -1,15 +1,17 @@
 //! Lays out an overview as lines of text.
 
-use throng_ops::overview::{Level, Overview};
+use throng_ops::overview::Overview;
 
+use super::past::summary;
 use super::tables::{self, ms};
+use super::text::{WIDTH, wrap};
 use crate::chat::talk::format::escaped;
-
-/// One less than a terminal's 80 columns, because erasing after a full line would remove its last character.
-const WIDTH: usize = 79;
 
 /// Lines of the tables in a terminal. With the other lines and one for the cursor, they make 24.
 const TABLE_LINES: usize = 12;
+
+/// The newest incidents that are listed outside a terminal.
+const INCIDENTS_SHOWN: usize = 10;
 
 /// How much to show.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -23,7 +25,7 @@ pub(super) enum Fit {
 pub(super) fn screen(overview: &Overview, fit: Fit) -> Vec<String> {
     let most = |lines| if fit == Fit::Terminal { lines } else { usize::MAX };
     let diagnosis = &overview.diagnosis;
-    let mut lines = wrap(&format!("{}: {}", word(diagnosis.level), diagnosis.headline), "", most(1));
+    let mut lines = wrap(&format!("{}: {}", diagnosis.level.word(), diagnosis.headline), "", most(1));
     lines.extend(wrap(&diagnosis.reason, "", most(3)));
     lines.extend(wrap(&figures(overview), "", most(1)));
     let left = tables::stages(overview);
@@ -34,21 +36,15 @@ pub(super) fn screen(overview: &Overview, fit: Fit) -> Vec<String> {
         let line = escaped(&format!("{left:<30}{right}"));
         lines.push(line.trim_end().chars().take(most(WIDTH)).collect());
     }
-    for (label, text) in summaries(overview) {
+    // In a terminal, the newest incident takes the line of the bytes.
+    let incidents = overview.incidents.iter().take(most(1).min(INCIDENTS_SHOWN));
+    let is_crowded = fit == Fit::Terminal && !overview.incidents.is_empty();
+    let present = summaries(overview).into_iter().filter(|(label, _)| !is_crowded || *label != "Bytes");
+    for (label, text) in present.chain(incidents.map(|incident| ("Past", summary(incident)))) {
         let text = if text.is_empty() { "none" } else { &text };
         lines.extend(wrap(text, &format!("{label:<8}"), most(1)));
     }
     lines
-}
-
-fn word(level: Level) -> &'static str {
-    match level {
-        Level::Ok => "OK",
-        Level::Unknown => "Unknown",
-        Level::Slow => "Slow",
-        Level::Degraded => "Degraded",
-        Level::Down => "Down",
-    }
 }
 
 fn figures(Overview { figures, .. }: &Overview) -> String {
@@ -88,27 +84,10 @@ fn list(items: impl Iterator<Item = String>) -> String {
     items.collect::<Vec<_>>().join(", ")
 }
 
-/// Escapes a text and breaks it into at most `most` lines after a label. An ellipsis shows that there is more.
-fn wrap(text: &str, label: &str, most: usize) -> Vec<String> {
-    let mut lines = Vec::new();
-    let mut line = label.to_owned();
-    for word in escaped(text).split(' ') {
-        if line.chars().count() + word.chars().count() >= WIDTH && line.len() > label.len() {
-            if lines.len() + 1 == most {
-                line.push('…');
-                break;
-            }
-            lines.push(std::mem::replace(&mut line, " ".repeat(label.len())));
-        }
-        line.extend(word.chars().chain([' ']));
-    }
-    lines.push(line);
-    lines.iter().map(|line| line.trim_end().chars().take(WIDTH).collect()).collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use throng_ops::overview::incidents::Incident;
     use throng_ops::overview::{Client, Node};
 
     #[test]
@@ -119,6 +98,7 @@ mod tests {
         overview.diagnosis.node = Some(29);
         overview.diagnosis.headline = hostile.clone();
         overview.room.answer = hostile.clone();
+        overview.incidents = vec![Incident { headline: hostile.clone(), ..Incident::default() }; 3];
         overview.nodes = (1..30).map(|id| Node { id, ..Node::default() }).collect();
         overview.clients = vec![Client { user: hostile, ..Client::default() }; 10];
         let lines = screen(&overview, Fit::Terminal);

@@ -379,6 +379,7 @@ fn open_options(
             .map(String::from),
     );
     options.foreign.extend(CLOCK_FILES.map(String::from));
+    options.foreign.push(throng_observability::HISTORY_DIR.to_owned());
     options.foreign.extend(throng_observability::audit::file_names()); // a gateway may have used the directory before
     if config.keys.parent() == Some(config.data_dir.as_path()) {
         options.foreign.extend(config.keys.file_name().map(|name| name.to_string_lossy().into_owned()));

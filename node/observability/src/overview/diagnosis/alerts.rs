@@ -30,7 +30,8 @@ pub(super) fn alerts(cluster: &Cluster) -> Vec<Alert> {
     let shards = cluster.shards();
     let counts = cluster.counts();
     let down = shards.iter().filter(|shard| shard.is_down).count();
-    let is_refusing = counts.refused >= BAD_MIN && counts.refused as f64 > REFUSED_MAX * counts.all() as f64;
+    let is_refusing =
+        counts.unstored() >= BAD_MIN && counts.unstored() as f64 > REFUSED_MAX * counts.all() as f64;
     // The rule counts only late messages, because refusals have their own alert.
     let acked = Counts { refused: 0, ..counts };
     let is_burning = acked.late >= BAD_MIN && acked.burn(cluster.objective.share) >= BURN;
@@ -43,7 +44,7 @@ pub(super) fn alerts(cluster: &Cluster) -> Vec<Alert> {
         (("ThrongErrorBudgetBurn", "Error budget burns fast", is_burning), "cluster".to_owned()),
         (
             ("ThrongSendsRefused", "Sends refused", is_refusing),
-            format!("{} of {}", counts.refused, counts.all()),
+            format!("{} of {}", counts.unstored(), counts.all()),
         ),
         (("ThrongNoGatewayOpen", "No gateway accepts clients", free == 0.0), "cluster".to_owned()),
         (

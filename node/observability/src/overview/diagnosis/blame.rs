@@ -8,7 +8,7 @@ use throng_runtime::latency::{MESSAGE_STAGES, Stage};
 
 use super::cause::{Finding, examine};
 use super::failover::ELECTION_MS;
-use super::incident::{Incident, waited_ms};
+use super::stretch::{Stretch, waited_ms};
 use crate::overview::cluster::Cluster;
 use crate::overview::samples::{location, stages};
 
@@ -39,18 +39,18 @@ pub(super) struct Blame {
 /// Votes for each of the [`MESSAGE_STAGES`].
 type Votes = [f64; MESSAGE_STAGES.len()];
 
-pub(super) fn blame(cluster: &Cluster, incident: &Incident) -> Blame {
+pub(super) fn blame(cluster: &Cluster, stretch: &Stretch) -> Blame {
     let suspects = cluster.members.iter().map(|member| {
-        let finding = examine(cluster, member, &incident.beats());
+        let finding = examine(cluster, member, &stretch.beats());
         let cause = finding.as_ref().map(|finding| finding.cause);
-        let votes = count(incident, |sample, stage, ms| involvement(member.id, cause, sample, stage, ms));
+        let votes = count(stretch, |sample, stage, ms| involvement(member.id, cause, sample, stage, ms));
         let score = votes.iter().sum::<f64>() * if cause.is_some() { CONFIRMED } else { 1.0 };
         (score, member.id, votes, finding)
     });
     let mut suspects: Vec<_> = suspects.filter(|(score, ..)| *score >= SHARE_MIN).collect();
     suspects.sort_by(|a, b| a.0.total_cmp(&b.0));
     let Some((_, node, votes, finding)) = suspects.pop() else {
-        let votes = count(incident, |_, stage, _| (stage, 1.0));
+        let votes = count(stretch, |_, stage, _| (stage, 1.0));
         return Blame { stages: leading(&votes), node: None, ends: None, finding: None };
     };
     let stages = leading(&votes);
@@ -61,10 +61,10 @@ pub(super) fn blame(cluster: &Cluster, incident: &Incident) -> Blame {
 }
 
 /// Returns shares of all votes. `part` returns the stage for which a time counts, and how much of it.
-fn count(incident: &Incident, part: impl Fn(&Sample, Stage, f64) -> (Stage, f64)) -> Votes {
+fn count(stretch: &Stretch, part: impl Fn(&Sample, Stage, f64) -> (Stage, f64)) -> Votes {
     let mut votes = Votes::default();
-    let all = waited_ms(&incident.late);
-    for sample in &incident.late {
+    let all = waited_ms(&stretch.late);
+    for sample in &stretch.late {
         let per_ms = f64::from(sample.weight) / all;
         for (stage, ms) in stages(sample) {
             let (stage, part) = part(sample, behind(sample, stage), ms);

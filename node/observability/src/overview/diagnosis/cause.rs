@@ -4,6 +4,7 @@ use std::ops::RangeInclusive;
 
 use throng_ops::overview::Cause;
 
+use super::disk;
 use super::text::duration;
 use crate::overview::cluster::Cluster;
 use crate::overview::peers::Member;
@@ -39,7 +40,11 @@ pub(super) struct Finding {
 
 /// Returns what was wrong with a node during some beats.
 pub(super) fn examine(cluster: &Cluster, member: &Member, beats: &RangeInclusive<u64>) -> Option<Finding> {
-    let Some(silent) = &member.silent else { return measured(cluster, member, beats) };
+    // A node that fell silent later was not silent then.
+    let has_answered_since = member.report.beats.last().is_some_and(|beat| beat.unix_ms > *beats.end());
+    let Some(silent) = member.silent.as_ref().filter(|_| !has_answered_since) else {
+        return measured(cluster, member, beats);
+    };
     let is_brief = cluster.now.saturating_sub(silent.since_unix_ms) < SILENT_MS;
     let sentence = format!("Node {} is silent: {}.", member.id, silent.why);
     measured(cluster, member, beats).filter(|_| is_brief).or(Some(Finding { cause: Cause::Silent, sentence }))
@@ -57,6 +62,9 @@ pub(super) fn shared(cluster: &Cluster, beats: &RangeInclusive<u64>) -> Option<S
 fn measured(cluster: &Cluster, member: &Member, beats: &RangeInclusive<u64>) -> Option<Finding> {
     let id = member.id;
     let own = member.report.during(beats);
+    if own.is_disk_full {
+        return Some(Finding { cause: Cause::Disk, sentence: disk::evidence(member) });
+    }
     let others =
         cluster.members.iter().filter(|other| other.id != id).map(|other| other.report.during(beats));
     let others: Vec<_> = others.filter(|beat| beat.usage.seconds > 0.0).collect();

@@ -1,5 +1,4 @@
-//! What clients experience and the stages of messages cannot show: the time before a node reads a message, and messages
-//! that it never reads.
+//! What clients experience and the stages of messages cannot show: the way to a node, and messages that it never reads.
 
 use throng_ops::overview::{Diagnosis, Level};
 
@@ -70,6 +69,36 @@ fn about(member: &Member, level: Level, headline: &str, sentences: [Option<Strin
     Diagnosis { node: Some(member.id), ..verdict(level, headline, sentences) }
 }
 
+/// Returns the verdict if some probes contradict the figures of messages, but too few to name a node.
+pub(super) fn doubt(cluster: &Cluster) -> Option<Diagnosis> {
+    let all =
+        cluster.answering().flat_map(|member| probes(cluster, member).into_iter().map(|it| (member.id, it)));
+    let (node, probes) = all
+        .filter(|(_, probes)| probes.is_present || probes.failure.is_some())
+        .max_by_key(|(_, probes)| (probes.failure.is_some(), probes.late))?;
+    let Summary { sent, late, longest_ms, .. } = *probes;
+    let (headline, sentence) = match &probes.failure {
+        Some(why) => (
+            "Some probes get no answer",
+            format!("The probes that one node sends to node {node} fail: {why}."),
+        ),
+        None => (
+            "Some probes are late",
+            format!(
+                "{late} of {sent} probes that one node sent to node {node} took longer than {} ms, up to {}.",
+                cluster.objective.ms,
+                duration(longest_ms)
+            ),
+        ),
+    };
+    let is_lasting = probes.failure.is_some() || (late >= LATE_MIN && is_late(probes));
+    Some(verdict(if is_lasting { Level::Unknown } else { Level::Ok }, headline, [Some(sentence)]))
+}
+
+fn is_late(probes: &Summary) -> bool {
+    probes.is_present && probes.late as f64 >= LATE_SHARE_MIN * probes.sent as f64
+}
+
 pub(super) fn are_probes_bad(cluster: &Cluster, member: &Member) -> bool {
     failure(cluster, member).is_some() || lateness(cluster, member).is_some()
 }
@@ -96,10 +125,8 @@ fn lateness(cluster: &Cluster, member: &Member) -> Option<String> {
     let sum = |of: fn(&Summary) -> u64| probes.iter().map(|probes| of(probes)).fold(0, u64::saturating_add);
     let late = sum(|probes| probes.late);
     let sent = sum(|probes| probes.sent);
-    let is_late =
-        |probes: &&Summary| probes.is_present && probes.late as f64 >= LATE_SHARE_MIN * probes.sent as f64;
     let longest = duration(probes.iter().map(|probes| probes.longest_ms).fold(0.0, f64::max));
-    (late >= LATE_MIN && probes.iter().all(is_late)).then(|| {
+    (late >= LATE_MIN && probes.iter().copied().all(is_late)).then(|| {
         format!(
             "{late} of {sent} probes of its client port took longer than {} ms, up to {longest}.",
             cluster.objective.ms

@@ -6,7 +6,7 @@
 use throng_ops::overview::Sample;
 
 use super::cause::{Finding, examine};
-use super::incident::Incident;
+use super::stretch::Stretch;
 use crate::overview::cluster::Cluster;
 use crate::overview::limits::BEAT_MS;
 use crate::overview::report::LostLead;
@@ -20,7 +20,7 @@ const NEAR_MS: u64 = BEAT_MS + 1_000;
 /// A failed leader, and the messages that have waited for it.
 pub(super) struct Failover<'a> {
     pub(super) node: u64,
-    pub(super) incident: Incident<'a>,
+    pub(super) stretch: Stretch<'a>,
     pub(super) finding: Finding,
 }
 
@@ -53,6 +53,6 @@ impl<'a> Failover<'a> {
         };
         let late: Vec<_> = samples.iter().copied().filter(is_late).collect();
         let finding = examine(cluster, member, &(from..=pause.map_or(to, |beat| beat.unix_ms.max(to))))?;
-        (!late.is_empty()).then_some(Self { node, incident: Incident { late, is_severe: true }, finding })
+        (!late.is_empty()).then_some(Self { node, stretch: Stretch { late, is_severe: true }, finding })
     }
 }

@@ -7,22 +7,22 @@ mod cause;
 mod clients;
 mod components;
 mod database;
+mod disk;
 mod failover;
 mod gateways;
-mod incident;
+mod slow;
+mod stretch;
 #[cfg(test)]
 mod tests;
 mod text;
 
-use throng_ops::overview::{Cause, Diagnosis, Level, Sample};
+use throng_ops::overview::incidents::Incident;
+use throng_ops::overview::{Cause, Diagnosis, Level};
 use throng_runtime::latency::Stage;
 
-use self::blame::{Blame, blame};
-use self::failover::Failover;
-use self::incident::{Incident, WINDOW_MS};
+use self::slow::{Episode, slow};
 use super::cluster::Cluster;
-use super::limits::{DISK_MAX, PRESENT_MS, RECENT_MS};
-use super::totals::is_covered;
+use super::limits::DISK_MAX;
 
 /// Messages are slow if they use the error budget this many times too fast.
 const BURN: f64 = 6.0;
@@ -34,7 +34,7 @@ const DISK_FULL: f64 = 0.97;
 const BAD_MIN: u64 = 5;
 
 pub(super) fn diagnose(cluster: &Cluster) -> Diagnosis {
-    let mut verdicts = verdicts(cluster);
+    let mut verdicts = verdicts(cluster, suffering).chain(blind(cluster));
     let mut first = verdicts.next().unwrap_or_else(|| ok(cluster));
     // What fails during an outage is mostly its effect.
     if first.level != Level::Down {
@@ -50,15 +50,52 @@ pub(super) fn diagnose(cluster: &Cluster) -> Diagnosis {
 
 /// Whether any rule says Down or Degraded, even if another one gives the headline.
 pub(super) fn is_degraded(cluster: &Cluster) -> bool {
-    verdicts(cluster).any(|verdict| matches!(verdict.level, Level::Down | Level::Degraded))
+    verdicts(cluster, suffering).any(|verdict| matches!(verdict.level, Level::Down | Level::Degraded))
 }
 
-/// Returns the verdicts of all rules that apply, the most important first.
-fn verdicts(cluster: &Cluster) -> impl Iterator<Item = Diagnosis> {
+/// Returns a record of each fault of the present, and of each recent time in which messages were slow.
+pub(super) fn incidents(cluster: &Cluster) -> Vec<Incident> {
+    let counts = cluster.counts();
+    let record = |Diagnosis { level, headline, reason, stages, node, cause, .. }| Incident {
+        began_unix_ms: cluster.now,
+        ended_unix_ms: cluster.now,
+        is_ongoing: true,
+        level,
+        headline,
+        reason,
+        stages,
+        node,
+        cause,
+        judged_unix_ms: cluster.now,
+        messages: counts.messages,
+        late: counts.late,
+        refused: counts.unstored(),
+        slowest_ms: 0,
+    };
+    let mut faults: Vec<_> = verdicts(cluster, clients::suffering).map(record).collect();
+    if faults.first().is_some_and(|first| first.level == Level::Down) {
+        faults.truncate(1); // the others are mostly its effects
+    }
+    let episodes =
+        slow::episodes(cluster).into_iter().map(|Episode { diagnosis, span, slowest_ms, .. }| Incident {
+            began_unix_ms: *span.start(),
+            ended_unix_ms: *span.end(),
+            slowest_ms: slowest_ms as u64,
+            ..record(diagnosis)
+        });
+    faults.into_iter().chain(episodes).collect()
+}
+
+type Rule = fn(&Cluster) -> Option<Diagnosis>;
+
+/// Returns the verdicts of all rules that apply, the most important first. `suffering` is the rule for slow clients.
+fn verdicts(cluster: &Cluster, suffering: Rule) -> impl Iterator<Item = Diagnosis> {
     let rules = [
         down,
         gateways::stranded,
+        disk::refusing,
         database::outage,
+        disk::full,
         clients::cut_off,
         clients::broken_link,
         database::unset,
@@ -68,12 +105,11 @@ fn verdicts(cluster: &Cluster) -> impl Iterator<Item = Diagnosis> {
         gateways::uncertified,
         suffering,
         unknown,
-        |cluster: &Cluster| full_disk(cluster, DISK_FULL),
+        |cluster: &Cluster| disk::filling(cluster, DISK_FULL),
         components::different_stores,
         components::different_push_keys,
         components::any,
-        |cluster: &Cluster| full_disk(cluster, DISK_MAX),
-        blind,
+        |cluster: &Cluster| disk::filling(cluster, DISK_MAX),
     ];
     rules.into_iter().filter_map(move |rule| rule(cluster))
 }
@@ -130,74 +166,10 @@ fn down(cluster: &Cluster) -> Option<Diagnosis> {
         Some(format!("{down} of {all} shards have no leader.")),
         (unseen > 0).then(|| format!("Of {unseen} more, no replica answers.")),
         missing(cluster).map(|clause| clause + "."),
+        disk::full(cluster).map(|full| full.headline + "."),
         Some("Clients keep their messages and retry.".to_owned()),
     ];
     Some(Diagnosis { stages: names(&[Stage::Quorum]), ..verdict(Level::Down, headline, sentences) })
-}
-
-/// Returns the incident that the headline should be about, and whom it points to.
-fn investigate<'a>(samples: &[&'a Sample], cluster: &Cluster) -> Option<(Incident<'a>, Blame)> {
-    let is_burning = is_burning(cluster);
-    let newest = Incident::newest(samples, cluster)
-        .filter(|incident| is_burning || incident.is_severe || incident.age(cluster.now) <= PRESENT_MS);
-    // A stretch that contains the messages of a failover is not a newer incident.
-    let is_newest = |failover: &Failover| {
-        newest.as_ref().is_none_or(|other| other.end() < failover.incident.end().saturating_add(WINDOW_MS))
-    };
-    if let Some(Failover { node, incident, finding }) = Failover::newest(samples, cluster).filter(is_newest) {
-        return Some((
-            incident,
-            Blame { stages: vec![Stage::Link], node: Some(node), ends: None, finding: Some(finding) },
-        ));
-    }
-    let incident = newest.or_else(|| Incident::scattered(samples, cluster).filter(|_| is_burning))?;
-    let blame = blame(cluster, &incident);
-    Some((incident, blame))
-}
-
-/// Also returns whether the trouble is over.
-fn slow(cluster: &Cluster) -> Option<(Diagnosis, bool)> {
-    let mut samples = cluster.samples_since(cluster.now.saturating_sub(RECENT_MS));
-    samples.retain(|sample| is_covered(sample));
-    let counts = cluster.counts();
-    let refused =
-        cluster.answering().map(|member| member.report.last(PRESENT_MS, cluster.now).counts.refused);
-    let is_refusing = refused.fold(0, u64::saturating_add) >= BAD_MIN && is_burning(cluster);
-    // An incident that is over must not hide that messages are refused at present.
-    let found = investigate(&samples, cluster)
-        .filter(|(incident, _)| !is_refusing || incident.age(cluster.now) <= PRESENT_MS);
-    let Some((incident, Blame { stages, node, ends, finding })) = found else {
-        let beats = cluster.members.iter().flat_map(|member| &member.report.beats);
-        let last = beats.filter(|beat| beat.counts.bad() > 0).map(|beat| beat.unix_ms).max();
-        let age = cluster.now.saturating_sub(last?);
-        let is_over = age > PRESENT_MS;
-        let what = if counts.refused > counts.late { "refused" } else { "late" };
-        let headline = &format!("Messages {} {what}", if is_over { "were" } else { "are" });
-        let sentences = [
-            missed(cluster),
-            is_over.then(|| format!("That was {} ago.", text::duration(age as f64))),
-            missing(cluster).map(|clause| clause + "."),
-        ];
-        return is_burning(cluster).then(|| (verdict(Level::Slow, headline, sentences), is_over));
-    };
-    let age = incident.age(cluster.now);
-    let cause = finding.as_ref().map(|finding| finding.cause);
-    let is_over = age > PRESENT_MS;
-    let missing = missing(cluster).filter(|_| cause != Some(Cause::Silent));
-    let sentences = [
-        missed(cluster),
-        finding.map(|finding| finding.sentence).or_else(|| cause::shared(cluster, &incident.beats())),
-        is_over.then(|| format!("That was {} ago.", text::duration(age as f64))),
-        missing.map(|clause| clause + "."),
-    ];
-    let headline = match ends {
-        Some([one, other]) => format!("Link between nodes {one} and {other}"),
-        None => text::stage_at(*stages.first()?, node),
-    };
-    Some((
-        Diagnosis { stages: names(&stages), node, cause, ..verdict(Level::Slow, &headline, sentences) },
-        is_over,
-    ))
 }
 
 fn unknown(cluster: &Cluster) -> Option<Diagnosis> {
@@ -220,25 +192,14 @@ fn blind(cluster: &Cluster) -> Option<Diagnosis> {
     is_blind.then(|| verdict(Level::Unknown, "No node measures messages", [Some(advice.to_owned())]))
 }
 
-fn full_disk(cluster: &Cluster, share: f64) -> Option<Diagnosis> {
-    let disks = cluster.answering().map(|member| (member.id, member.report.disk_used()));
-    // Whole percents, so that the headline does not alternate between nodes that share a disk.
-    let (node, used) =
-        disks.max_by_key(|(_, used)| (100.0 * used).ceil() as u64).filter(|(_, used)| *used > share)?;
-    let headline = format!("The disk of node {node} is {:.0} % full", 100.0 * used);
-    let advice = "Free some space before the node has to refuse writes.".to_owned();
-    Some(Diagnosis {
-        node: Some(node),
-        ..verdict(Level::Degraded, &headline, [Some(advice), missed(cluster)])
-    })
-}
-
 fn ok(cluster: &Cluster) -> Diagnosis {
     let counts = cluster.counts();
-    let headline = match counts.all() {
-        0 => "No messages in the last 5 minutes",
-        all if counts.bad() > all / 2 => "Too few messages to judge",
-        _ => "Messages arrive in time",
+    let doubt = clients::doubt(cluster);
+    let (level, headline) = match (&doubt, counts.all()) {
+        (Some(doubt), _) => (doubt.level, doubt.headline.as_str()),
+        (None, 0) => (Level::Ok, "No messages in the last 5 minutes"),
+        (None, all) if counts.bad() > all / 2 => (Level::Ok, "Too few messages to judge"),
+        (None, _) => (Level::Ok, "Messages arrive in time"),
     };
     let who = match cluster.members.len() {
         1 => "The node answers".to_owned(),
@@ -250,7 +211,8 @@ fn ok(cluster: &Cluster) -> Diagnosis {
     };
     let draining = cluster.members.iter().filter(|member| member.report.drain.is_some());
     let drains = draining.map(|member| Some(format!("Node {} is draining.", member.id)));
-    verdict(Level::Ok, headline, [Some(who + shards), missed(cluster)].into_iter().chain(drains))
+    let sentences = [doubt.as_ref().map(|doubt| doubt.reason.clone()), Some(who + shards), missed(cluster)];
+    verdict(level, headline, sentences.into_iter().chain(drains))
 }
 
 /// Says how many messages have missed the objective, if any.
@@ -258,7 +220,7 @@ fn missed(cluster: &Cluster) -> Option<String> {
     let counts = cluster.counts();
     let ms = cluster.objective.ms;
     let late = counts.late;
-    let refused = counts.refused;
+    let refused = counts.unstored();
     let all = counts.all();
     let percent = 100.0 * counts.bad() as f64 / all.max(1) as f64;
     let were = if refused == 1 { "was" } else { "were" };

@@ -123,7 +123,7 @@ fn a_healthy_cluster_is_ok_even_if_one_of_a_few_messages_was_late() {
     assert_eq!(Scene::new(60).says(Level::Ok, "Messages arrive in time", None).alerts, []);
     let mut scene = Scene::new(0);
     scene.says(Level::Ok, "No messages in the last 5 minutes", None);
-    let counts = Counts { messages: 4, late: 1, refused: 0 };
+    let counts = Counts { messages: 4, late: 1, ..Counts::default() };
     scene.reports[0].beats.push(Beat { unix_ms: START, counts, ..Beat::default() });
     scene.reports[0].samples.push(Sample {
         unix_ms: START,
@@ -249,11 +249,11 @@ fn shards_without_a_leader_mean_down() {
 #[test]
 fn late_probes_name_a_node_only_if_all_its_probers_agree() {
     let one = || Scene::new(60).probe(1, 3, 10, None);
-    one().probe(2, 3, 0, None).says(Level::Ok, "Messages arrive in time", None);
+    assert_eq!(one().probe(2, 3, 0, None).says(Level::Unknown, "Some probes are late", None).node, None);
     let found = one().probe(2, 3, 12, None).says(Level::Slow, "Clients of node 3 wait", None);
     assert!(found.reason.contains("22 of 96 probes") && found.reason.contains("416 ms"), "{found:?}");
     assert_eq!((&*found.alerts[0].name, &*found.alerts[0].place), ("ThrongProbesFail", "node 3"));
-    Scene::new(60).probe(1, 3, 2, None).says(Level::Ok, "Messages arrive in time", None);
+    Scene::new(60).probe(1, 3, 2, None).says(Level::Ok, "Some probes are late", None);
     Scene::new(200).slow_disk(50..60).probe(1, 3, 10, None).says(Level::Slow, "Clients of node 3 wait", None);
 }
 
@@ -268,6 +268,7 @@ fn a_node_that_stutters_is_named_instead_of_the_one_that_it_probes() {
 fn lost_probes_mean_degraded_unless_the_node_drains() {
     let lost = || Scene::new(60).probe(1, 3, 0, Some("cannot connect"));
     lost().says(Level::Degraded, "Clients of node 3 get no answer", None);
+    lost().probe(2, 3, 0, None).says(Level::Unknown, "Some probes get no answer", None);
     lost().silence(3).says(Level::Degraded, "Node 3 does not answer", Some(Cause::Silent));
     let mut draining = lost();
     draining.reports[2].drain = Some(Default::default());
@@ -459,4 +460,68 @@ fn slow_messages_do_not_hide_a_failure() {
         present.says(Level::Slow, "Local sync on node 2", Some(Cause::Disk)).reason.contains(push.headline())
     );
     past.says(Level::Degraded, push.headline(), None);
+}
+
+/// The messages that node 2 reads in this second have waited for 3 s.
+fn paused(scene: Scene, second: u64) -> Scene {
+    let late_timers = |beat: &mut Beat| (beat.timers.seconds, beat.timers.longest_ms) = (3.0, 3e3);
+    let beats = second as usize..second as usize + 1;
+    scene.delay(second..second + 1, Stage::Decode, 3e3, |sample| sample.gateway == 2).symptom(
+        beats,
+        2,
+        late_timers,
+    )
+}
+
+#[test]
+fn a_pause_is_recorded_as_the_headline_explained_it_even_if_another_incident_follows() {
+    let headline = paused(Scene::new(60), 20).says(Level::Slow, "Node 2 was paused", Some(Cause::Paused));
+    let later = paused(Scene::new(60), 20).slow_disk(55..60);
+    later.says(Level::Slow, "Local sync on node 2", Some(Cause::Disk));
+    let found = incidents(&later.cluster());
+    let pause = found.iter().find(|incident| incident.headline == headline.headline).expect("recorded");
+    assert_eq!((pause.node, pause.cause, &pause.stages), (Some(2), headline.cause, &headline.stages));
+    assert_eq!([pause.began_unix_ms, pause.ended_unix_ms].map(|time| (time + 500 - START) / 1_000), [17, 20]);
+    assert!(headline.reason.contains("ago") && !pause.reason.contains("ago"), "{pause:?}");
+    assert_eq!(incidents(&Scene::new(60).cluster()), []);
+}
+
+#[test]
+fn a_message_that_a_retry_has_stored_is_not_a_refused_one() {
+    let refuse = |beat: &mut Beat| (beat.counts.refused, beat.counts.refused_again) = (60, 500);
+    let refused = || Scene::new(60).symptom(50..51, 1, refuse);
+    let reason = refused().says(Level::Slow, "Messages are refused", None).reason;
+    assert_eq!(reason, "60 of 5460 messages (1.1 %) were refused.");
+    let stored = refused().symptom(55..56, 1, |beat| beat.counts.retried = 60);
+    assert!(!stored.says(Level::Ok, "Messages arrive in time", None).reason.contains("refused"));
+}
+
+#[test]
+fn a_full_disk_is_named_instead_of_its_effects_also_afterwards() {
+    let refusing = |seconds| {
+        let refuse = |beat: &mut Beat| (beat.counts.refused, beat.is_disk_full) = (30, true);
+        Scene::new(seconds).symptom(50..60, 1, refuse)
+    };
+    let mut scene = refusing(60);
+    scene.reports[0].is_disk_full = true;
+    scene.reports[0].resources.disk_free_bytes = Some(1);
+    scene.reports[0].resources.disk_size_bytes = Some(100);
+    let found = scene.says(Level::Degraded, "The disk of node 1 is full", Some(Cause::Disk));
+    assert!(!found.reason.contains("Also"), "{found:?}");
+    scene.reports.truncate(1);
+    scene.reports[0].database_outage = Some("the database or disk is full".into());
+    scene.says(Level::Down, "The disk of node 1 is full", Some(Cause::Disk));
+
+    refusing(120).says(Level::Slow, "The disk of node 1 was full", Some(Cause::Disk));
+    let retried = refusing(70).delay(60..61, Stage::RouterQueue, 9e3, |sample| sample.leader == 1);
+    retried.says(Level::Slow, "The disk of node 1 was full", Some(Cause::Disk));
+}
+
+#[test]
+fn a_later_silence_is_not_the_cause_of_an_earlier_incident() {
+    let mut scene = Scene::new(60).slow_disk(20..25);
+    scene.silent.push(2);
+    let causes: Vec<_> = incidents(&scene.cluster()).iter().map(|it| (it.level, it.cause)).collect();
+    assert!(causes.contains(&(Level::Slow, Some(Cause::Disk))), "{causes:?}");
+    assert!(!causes.contains(&(Level::Slow, Some(Cause::Silent))), "{causes:?}");
 }

@@ -19,15 +19,18 @@ const SEVERE: f64 = 0.2;
 /// incident before it.
 const LASTING_SECONDS: usize = 4;
 
+/// Messages that took less than this share of the longest wait do not extend the time of an incident.
+const SPAN_SHARE_MIN: f64 = 0.1;
+
 /// Late messages that belong together.
 #[derive(Debug)]
-pub(super) struct Incident<'a> {
+pub(super) struct Stretch<'a> {
     /// Oldest first, and never empty.
     pub(super) late: Vec<&'a Sample>,
     pub(super) is_severe: bool,
 }
 
-impl<'a> Incident<'a> {
+impl<'a> Stretch<'a> {
     /// Returns the newest stretch that is slow by itself. `samples` are sorted by time. While a node is silent, only
     /// severe stretches count, so that slight delays do not hide it.
     pub(super) fn newest(samples: &[&'a Sample], cluster: &Cluster) -> Option<Self> {
@@ -63,6 +66,19 @@ impl<'a> Incident<'a> {
     pub(super) fn beats(&self) -> RangeInclusive<u64> {
         let starts = self.late.iter().map(|sample| sample.unix_ms.saturating_sub(sample.total_ms() as u64));
         starts.min().unwrap_or(0).saturating_sub(BEAT_MS)..=self.end().saturating_add(BEAT_MS)
+    }
+
+    /// Returns the longest wait.
+    pub(super) fn slowest_ms(&self) -> f64 {
+        self.late.iter().map(|sample| sample.total_ms()).fold(0.0, f64::max)
+    }
+
+    /// Returns the time in which its worst messages waited.
+    pub(super) fn span(&self) -> RangeInclusive<u64> {
+        let least = SPAN_SHARE_MIN * self.slowest_ms();
+        let worst = self.late.iter().filter(|sample| sample.total_ms() >= least);
+        let began = worst.clone().map(|sample| sample.unix_ms.saturating_sub(sample.total_ms() as u64)).min();
+        began.unwrap_or(0)..=worst.map(|sample| sample.unix_ms).max().unwrap_or(0)
     }
 
     /// Returns the milliseconds since its end.

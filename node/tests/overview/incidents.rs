@@ -1,0 +1,78 @@
+//! Incidents are recorded without an open page, and every node remembers them.
+
+use std::fs;
+use std::path::Path;
+use std::thread;
+use std::time::Duration;
+
+use serde_json::Value;
+
+use super::traffic::Traffic;
+use super::{items, overview, top, wait_until_complete};
+use crate::assert_refused;
+use crate::rig::{self, Node, throng};
+
+fn pause_of_node_2(incidents: &Value) -> Option<Value> {
+    // On saturated cores, a node that runs again waits for a processor more than the others.
+    let is_pause =
+        |it: &&Value| it["node"] == 2 && it["cause"].is_string() && it["slowest_ms"].as_u64() > Some(2_000);
+    items(incidents).iter().find(is_pause).cloned()
+}
+
+fn stored_pause(dir: &Path, node: usize) -> Option<Value> {
+    let file = fs::read(dir.join(format!("node-{node}/history/incidents.json"))).ok()?;
+    pause_of_node_2(&serde_json::from_slice(&file).expect("JSON"))
+}
+
+fn top_at(node: &Node, time: &str) -> rig::Said {
+    throng(&["top", "--at", time, "--ops", &node.ops()])
+}
+
+#[test]
+fn a_pause_is_recorded_and_named_by_every_node_also_after_all_have_restarted() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let start = rig::cluster_of_three(dir.path(), "[latency]\nobjective_ms = 1000\n");
+    let nodes = rig::settled([0, 1, 2].map(&start));
+    wait_until_complete(&nodes);
+    let traffic = Traffic::start(&nodes[1], &dir.path().join("keys"));
+    nodes[1].pause();
+    thread::sleep(Duration::from_secs(3));
+    nodes[1].resume();
+    let pause = rig::wait("node 1 has recorded the pause", || stored_pause(dir.path(), 1));
+    drop(traffic);
+    assert!(pause["late"].as_u64() >= Some(5), "{pause}");
+    let at = pause["ended_unix_ms"].to_string();
+    let headline = format!("Slow: {}", pause["headline"].as_str().expect("text"));
+    assert!(headline.to_lowercase().contains("node 2"), "{headline}");
+    for node in &nodes {
+        rig::wait("the node names it", || top_at(node, &at).stdout.find("\nNode    2\n"));
+    }
+    rig::wait("node 3 has saved its copy", || stored_pause(dir.path(), 3));
+    let log = fs::read_to_string(dir.path().join("scratch-3/log")).expect("a log");
+    assert!(log.lines().any(|line| line.contains("incident began") && line.contains("node=2")), "{log}");
+
+    nodes.into_iter().for_each(Node::kill);
+    let third = start(2);
+    assert!(pause_of_node_2(&overview(&third, 5)["incidents"]).is_some(), "node 3 alone remembers it");
+    assert!(top(&third).contains("\nPast    20"));
+    let second = start(1);
+    let restored = overview(&second, 60);
+    let own = items(&restored["nodes"]).iter().find(|node| node["id"] == 2).expect("the node itself");
+    assert!(super::messages_in(&own["series"]["message"]) >= 5, "its figures have survived too");
+}
+
+#[test]
+fn top_explains_a_time_without_incidents_and_refuses_one_without_records() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    let said = top_at(&node, "-2h");
+    assert!(
+        said.code == Some(0) && said.stdout.starts_with("No incident is recorded at 20"),
+        "{}",
+        said.stdout
+    );
+    assert_refused(&top_at(&node, "2999-01-01"), 2, &["in the future"]);
+    assert_refused(&top_at(&node, "40 days ago"), 2, &["31 days"]);
+    let said = top_at(&node, "teatime");
+    assert!(said.code == Some(2) && said.stderr.contains("14:05"), "{}", said.stderr);
+}
