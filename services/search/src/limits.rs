@@ -62,6 +62,12 @@ pub(crate) const MISSES_PER_JUMP: u32 = 16;
 /// Matches between two looks at the clock.
 pub(crate) const MATCHES_PER_CHECK: u32 = 4_096;
 
+/// Completions of a prefix between two looks at the clock.
+pub(crate) const COMPLETIONS_PER_CHECK: u32 = 64;
+
+/// Occurrences of the unfinished last word of a phrase that are compared with its other words at a time: 512 KB.
+pub(crate) const PHRASE_STARTS_MAX: usize = 65_536;
+
 /// How long a stopping node waits for the threads, which may hang on a dead disk.
 pub(crate) const STOP_MAX: Duration = Duration::from_secs(3);
 

@@ -7,6 +7,7 @@ mod scrub;
 mod snapshot;
 #[cfg(test)]
 mod tests;
+mod unfinished;
 
 use std::collections::BTreeMap;
 use std::path::Path;

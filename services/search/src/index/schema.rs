@@ -15,6 +15,8 @@ use tantivy::{IndexSettings, IndexSortByField, Order, TantivyDocument, Term};
 use throng_search_core::Words;
 use throng_wire::{ChannelId, Seq, ServerTs, ShardId, UserId};
 
+use crate::limits::REPETITIONS_MAX;
+
 /// An index of another format is rebuilt.
 pub(super) const FORMAT: u32 = 4;
 
@@ -91,8 +93,20 @@ impl Message {
     }
 }
 
-pub(super) fn word_term(shard: ShardId, word: &str) -> Term {
+fn word_term(shard: ShardId, word: &str) -> Term {
     Term::from_field_text(TEXT, &tagged(shard, word))
+}
+
+/// The term of a prefix, and one that follows all its completions.
+pub(super) fn prefix_terms(shard: ShardId, prefix: &str) -> [Term; 2] {
+    [word_term(shard, prefix), word_term(shard, &format!("{prefix}{}", char::MAX))]
+}
+
+/// The words of a phrase that the index checks, with their offsets.
+pub(super) fn phrase_terms(shard: ShardId, words: &[String]) -> Vec<(usize, Term)> {
+    let is_checked =
+        |&at: &usize| words[..at].iter().filter(|it| **it == words[at]).count() < REPETITIONS_MAX;
+    (0..words.len()).filter(is_checked).map(|at| (at, word_term(shard, &words[at]))).collect()
 }
 
 pub(super) fn sender_term(sender: UserId) -> Term {

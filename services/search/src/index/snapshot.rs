@@ -15,8 +15,9 @@ use throng_wire::frame::{Hits, Search};
 use throng_wire::{ChannelId, MessageId, Seq, ServerTs, ShardId};
 
 use super::columns::Columns;
-use super::schema::{Keys, file_term, sender_term, word_term};
-use crate::limits::{MATCHES_PER_CHECK, MISSES_PER_JUMP, REPETITIONS_MAX};
+use super::schema::{Keys, file_term, phrase_terms, prefix_terms, sender_term};
+use super::unfinished::Unfinished;
+use crate::limits::{MATCHES_PER_CHECK, MISSES_PER_JUMP};
 
 type Clause = Box<dyn tantivy::query::Query>;
 
@@ -64,13 +65,14 @@ impl Snapshot {
         let channels = floors.into_iter().map(|floor| (self.keys.of(wanted.shard, floor.0), floor)).collect();
         let mut newest = Newest { wanted, channels, hits: BTreeSet::new(), since: wanted.search.since };
         let weight = clauses(wanted).weight(EnableScoring::disabled_from_searcher(&self.searcher))?;
+        let unfinished = wanted.query.phrases.last().and_then(|phrase| Unfinished::of(wanted.shard, phrase));
         let mut is_complete = true;
         for (segment, columns) in &self.segments {
             if !is_complete || columns.ts.max_value() < newest.since.0 {
                 break;
             }
             if columns.ts.min_value() <= wanted.search.before.ts.0 {
-                is_complete = newest.search(&*weight, segment, columns)?;
+                is_complete = newest.search(&*weight, unfinished.as_ref(), segment, columns)?;
             }
         }
         Ok(Hits { messages: newest.hits.into_iter().rev().collect(), is_complete })
@@ -87,12 +89,40 @@ struct Newest<'a> {
 }
 
 impl Newest<'_> {
-    /// Goes through the matches, and jumps over long stretches of other channels. Returns false if the time is up.
+    /// Adds the hits of a segment. Returns false if the time is up.
     fn search(
+        &mut self,
+        weight: &dyn Weight,
+        unfinished: Option<&Unfinished>,
+        segment: &SegmentReader,
+        columns: &Columns,
+    ) -> tantivy::Result<bool> {
+        let Some(unfinished) = unfinished else {
+            return self.scan(weight, segment, columns, |newest, _, hit| newest.offer(hit));
+        };
+        let mut candidates = Vec::new();
+        let is_complete = self.scan(weight, segment, columns, |_, at, _| candidates.push(at))?;
+        if !is_complete || candidates.is_empty() {
+            return Ok(is_complete);
+        }
+        let Some(found) = unfinished.select(segment, &candidates, self.wanted.deadline)? else {
+            return Ok(false);
+        };
+        for at in found {
+            if let Some(hit) = self.wanted_message(columns, at) {
+                self.offer(hit);
+            }
+        }
+        Ok(true)
+    }
+
+    /// Goes through the matches, and jumps over long stretches of other channels. Returns false if the time is up.
+    fn scan(
         &mut self,
         weight: &dyn Weight,
         segment: &SegmentReader,
         columns: &Columns,
+        mut visit: impl FnMut(&mut Self, DocId, MessageId),
     ) -> tantivy::Result<bool> {
         let shard = columns.documents(Keys::of_shard(self.wanted.shard));
         let first = self.next_wanted(columns, shard.clone());
@@ -104,14 +134,12 @@ impl Newest<'_> {
         let mut misses = 0;
         let mut at = matches.seek(first.max(matches.doc()));
         while at < shard.end {
-            let ts = ServerTs(columns.ts.get_val(at));
             count += 1;
             misses += 1;
-            if ts >= self.since
-                && !segment.is_deleted(at)
-                && let Some(&(channel, floor)) = self.channels.get(&columns.key.get_val(at))
+            if !segment.is_deleted(at)
+                && let Some(hit) = self.wanted_message(columns, at)
             {
-                self.offer(MessageId { ts, seq: Seq(columns.seq.get_val(at)), channel }, floor);
+                visit(self, at, hit);
                 misses = 0;
             }
             if count.is_multiple_of(MATCHES_PER_CHECK) && Instant::now() > self.wanted.deadline {
@@ -141,10 +169,15 @@ impl Newest<'_> {
         among.end
     }
 
-    fn offer(&mut self, hit: MessageId, floor: Seq) {
-        if hit.seq < floor || hit >= self.wanted.search.before {
-            return;
-        }
+    /// The id of a message, unless its channel, number or time rules it out.
+    fn wanted_message(&self, columns: &Columns, at: DocId) -> Option<MessageId> {
+        let ts = Some(ServerTs(columns.ts.get_val(at))).filter(|ts| *ts >= self.since)?;
+        let &(channel, floor) = self.channels.get(&columns.key.get_val(at))?;
+        let id = MessageId { ts, seq: Seq(columns.seq.get_val(at)), channel };
+        (id.seq >= floor && id < self.wanted.search.before).then_some(id)
+    }
+
+    fn offer(&mut self, hit: MessageId) {
         self.hits.insert(hit);
         if self.hits.len() > self.wanted.search.limit.into() {
             self.since = self.hits.pop_first().map_or(self.since, |oldest| oldest.ts);
@@ -156,26 +189,23 @@ fn clauses(Wanted { shard, search, query, .. }: Wanted<'_>) -> Clause {
     let filters = search.sender.map(sender_term).into_iter().chain(query.has_file.then(file_term));
     let phrases = query.phrases.iter().map(|phrase| phrase_clause(shard, phrase));
     let clauses: Vec<_> = phrases.chain(filters.map(term_clause)).collect();
-    // Channels and times are checked in the columns.
+    // Channels and times are checked in the columns, and the last word of an unfinished phrase by `Unfinished`.
     if clauses.is_empty() { Box::new(AllQuery) } else { Box::new(BooleanQuery::intersection(clauses)) }
 }
 
 fn phrase_clause(shard: ShardId, phrase: &Phrase) -> Clause {
-    match (&phrase.words[..], phrase.is_prefix) {
-        ([word], false) => term_clause(word_term(shard, word)),
-        ([word], true) => {
-            let end = word_term(shard, &format!("{word}{}", char::MAX));
-            Box::new(InvertedIndexRangeQuery::new(
-                Bound::Included(word_term(shard, word)),
-                Bound::Excluded(end),
-            ))
+    let mut terms = match &phrase.words[..] {
+        _ if let Some(unfinished) = Unfinished::of(shard, phrase) => unfinished.lead,
+        [word] if phrase.is_prefix => {
+            let [first, end] = prefix_terms(shard, word);
+            return Box::new(InvertedIndexRangeQuery::new(Bound::Included(first), Bound::Excluded(end)));
         }
-        (words, _) => {
-            let is_checked =
-                |&at: &usize| words[..at].iter().filter(|it| **it == words[at]).count() < REPETITIONS_MAX;
-            let terms = (0..words.len()).filter(is_checked).map(|at| (at, word_term(shard, &words[at])));
-            Box::new(PhraseQuery::new_with_offset(terms.collect()))
-        }
+        words => phrase_terms(shard, words),
+    };
+    if terms.len() == 1 {
+        term_clause(terms.remove(0).1)
+    } else {
+        Box::new(PhraseQuery::new_with_offset(terms))
     }
 }
 
