@@ -1,6 +1,7 @@
 //! Admins, invitations, reports, retention, and a person's data. OpenID Connect is tested in the app's browser tests.
 
 pub(crate) mod erasure;
+mod finding;
 mod matrix;
 mod restore;
 mod team;
@@ -63,6 +64,7 @@ fn people_are_managed_on_postgresql() {
         erasure::holds,
         erasure::erasure_by_a_backend,
         retention,
+        finding::namesakes,
     ] {
         scenario(&node, &mut alice);
     }

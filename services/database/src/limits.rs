@@ -2,14 +2,21 @@
 
 use core::time::Duration;
 
-/// People or groups that a search returns.
+/// People or groups on one page of a search.
 pub const FOUND_MAX: usize = 20;
 
-/// Entries of the index that a search for people reads, for whole names and again for parts.
-pub const FOUND_PEOPLE_MAX: usize = 100;
+/// Matching people after which a search stops. It ranks them, and offers them in pages.
+pub const FOUND_PEOPLE_MAX: usize = 200;
 
 /// The same for groups, of which one account can list many.
 pub const FOUND_GROUPS_MAX: usize = 1_000;
+
+/// Entries of the index that a search reads for each piece of its text, in as many rounds as it needs. The last round reads
+/// 4 MB of ids. A person has two entries for a surname, so that is enough for one that 6 % of a million people share.
+pub(crate) const NAME_KEYS_PER_ROUND: [usize; 3] = [2_048, 16_384, 131_072];
+
+/// Candidates whose names a search reads. It needs more than it finds if they are disabled, or do not match after all.
+pub(crate) const CANDIDATES_MAX: usize = 2_000;
 
 /// Grants of larger allowances. Every process reads all of them every two seconds.
 pub const GRANTS_MAX: i64 = 500;

@@ -141,7 +141,7 @@ impl Operator {
 
     /// Whether there is no account.
     pub async fn is_empty(&self) -> Result<bool, OperatorError> {
-        self.run(async move |app| Ok(app.store().await?.list("", 1).await?.is_empty())).await
+        self.run(async move |app| Ok(app.store().await?.list("", "", 1).await?.is_empty())).await
     }
 
     /// Returns a link with which the first admin signs up; `None` if the server does not know its address.

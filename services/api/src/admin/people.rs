@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use throng_api_core::{Bearer, Name};
-use throng_database::{ACCOUNTS_TENANT, ChannelState, Link, Listed, Purpose, ServerRole};
+use throng_database::{ACCOUNTS_TENANT, Found, Link, Listed, Purpose, ServerRole};
 use throng_wire::{ChannelId, Code};
 use utoipa::ToSchema;
 
@@ -16,9 +16,12 @@ use crate::accounts::oidc::provider;
 use crate::app::extract::{Json, Path, Query};
 use crate::app::finish;
 use crate::limits::{ADMIN_PAGE, EXPORT_LINK_LIFE, RESET_LINK_LIFE};
-use crate::people::{Profile, search};
+use crate::people::{Profile, found};
 use crate::personal::erasure;
 use crate::problem::Problem;
+
+/// Marks a cursor that is a place among the people who are found by parts of their names. No name begins with it.
+const AMONG_FOUND: char = '~';
 
 /// An account as admins and moderators see it. Times are Unix milliseconds.
 #[derive(Serialize, ToSchema)]
@@ -37,7 +40,7 @@ pub(super) struct ManagedPerson {
     /// The name of the person who has made this bot or webhook. Lists leave it out.
     #[serde(skip_serializing_if = "Option::is_none")]
     owner: Option<String>,
-    /// Up to 256 channels in which a legal hold keeps its messages from being erased. Lists leave them out.
+    /// The channels in which a legal hold keeps its messages from being erased. Lists leave them out.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     held: Vec<String>,
 }
@@ -82,6 +85,9 @@ pub(super) struct ManagedPeople {
     /// The `cursor` of the next page, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     next: Option<String>,
+    /// False if `q` selects too many people for all of them to be on the pages. Otherwise it is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    complete: Option<bool>,
 }
 
 #[derive(Deserialize, utoipa::IntoParams)]
@@ -91,33 +97,42 @@ pub(super) struct Wanted {
     /// The `next` of the previous page.
     #[param(format = "ascii")]
     cursor: Option<String>,
-    /// Only those whose name begins so, and those that `/v1/users` finds.
+    /// Only those whose name begins so, and after them those that `/v1/users` finds.
     q: Option<String>,
 }
 
 /// List accounts
 #[utoipa::path(get, path = "/v1/admin/people", tag = "administration", responses(
     (status = 200, description = "Up to 100 accounts.", body = ManagedPeople),
+    (status = 422, description = "The cursor is not the `next` of a page.", body = Problem),
 ), params(Wanted))]
 pub(super) async fn list_people(
     staff: Staff,
     Query(wanted): Query<Wanted>,
 ) -> Result<Json<ManagedPeople>, Problem> {
     let store = staff.app.store().await?;
-    let prefix = wanted.q.as_ref().map(|text| text.trim().trim_start_matches('@').to_ascii_lowercase());
-    let from =
-        checked_ascii(prefix.as_deref()).unwrap_or_default().or(checked_ascii(wanted.cursor.as_deref())?);
-    let mut found = store.list(from.unwrap_or_default(), ADMIN_PAGE + 1).await?;
-    let next = surplus(&mut found).filter(|_| prefix.is_none()).map(|it| it.person.name);
-    if let Some(prefix) = prefix {
-        found.retain(|it| it.person.name.starts_with(&prefix));
-        for person in search(store, &prefix).await? {
-            if found.len() < ADMIN_PAGE as usize && !person.name.starts_with(&prefix) {
-                found.extend(store.listed(person.user).await?);
-            }
+    let text = wanted.q.as_ref().map(|text| text.trim().trim_start_matches('@').to_ascii_lowercase());
+    let prefix = text.as_deref().unwrap_or_default();
+    let cursor = checked_ascii(wanted.cursor.as_deref())?.unwrap_or_default();
+    let place = cursor.strip_prefix(AMONG_FOUND);
+    let mut people = match checked_ascii(Some(prefix)) {
+        Ok(_) if place.is_none() => store.list(prefix, cursor, ADMIN_PAGE + 1).await?,
+        _ => Vec::new(),
+    };
+    let mut next = surplus(&mut people).map(|it| it.person.name);
+    let mut complete = None;
+    if !prefix.is_empty() && next.is_none() {
+        let Found { mut hits, is_complete } = found::people(store, prefix).await?;
+        hits.retain(|person| !person.name.starts_with(prefix));
+        let offset = found::offset(place)?;
+        let room = ADMIN_PAGE as usize - people.len();
+        for person in hits.iter().skip(offset).take(room) {
+            people.extend(store.listed(person.user).await?);
         }
+        next = (hits.len() > offset + room).then(|| format!("{AMONG_FOUND}{}", offset + room));
+        complete = (!is_complete).then_some(false);
     }
-    Ok(Json(ManagedPeople { people: found.into_iter().map(Into::into).collect(), next }))
+    Ok(Json(ManagedPeople { people: people.into_iter().map(Into::into).collect(), next, complete }))
 }
 
 /// Get an account, and the result of its erasure
@@ -130,17 +145,12 @@ pub(super) async fn show_person(
 ) -> Result<Json<ManagedPerson>, Problem> {
     let listed = staff.find(&person).await?;
     let user = listed.person.user;
-    let held = staff
-        .app
-        .store()
-        .await?
-        .erasure_channels((ACCOUNTS_TENANT, user), ChannelState::Held, ChannelId::NIL)
-        .await?;
+    let held = staff.app.store().await?.held_channels((ACCOUNTS_TENANT, user)).await?;
     let stored_kb = staff.app.usage(Bearer::of(ACCOUNTS_TENANT, user)).await.ok().map(|used| used.user_kb);
     Ok(Json(ManagedPerson {
         stored_kb,
         owner: staff.app.store().await?.owner_name(user).await?,
-        held: held.iter().map(|it| it.0.to_string()).collect(),
+        held: held.iter().map(ChannelId::to_string).collect(),
         ..listed.into()
     }))
 }

@@ -4,7 +4,9 @@ use std::cmp::Reverse;
 
 use futures_util::future::join_all;
 use serde::{Deserialize, Serialize};
-use throng_api_core::{Bearer, finding};
+use throng_api_core::Bearer;
+use throng_api_core::finding::{self, Rank};
+use throng_database::Found;
 use throng_wire::frame::{ChangeKinds, Consumer, Summarize, Summary};
 use throng_wire::{ChannelId, ChannelSettings, Code, Tenant};
 use utoipa::ToSchema;
@@ -14,6 +16,7 @@ use crate::app::caller::Caller;
 use crate::app::extract::{Json, Query};
 use crate::app::options::FeedOptions;
 use crate::limits::FOUND_MAX;
+use crate::people::found;
 use crate::problem::Problem;
 
 /// A group as those see it who are not members.
@@ -47,15 +50,23 @@ impl Group {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Groups {
     groups: Vec<Group>,
+    /// The `cursor` of the next page, if there is one. It can also follow a short page.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    next: Option<String>,
+    /// False if groups may be missing, because `q` selects too many or a shard did not answer. Otherwise it is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    complete: Option<bool>,
 }
 
 #[derive(Deserialize, utoipa::IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct Wanted {
-    /// A part of the name. Without it, you get the largest groups.
+    /// Parts of the name, in any order. Without it, you get the largest groups.
     #[serde(default)]
     q: String,
+    /// The `next` of the previous page, with the same `q`.
+    cursor: Option<String>,
 }
 
 /// Find open groups
@@ -63,6 +74,7 @@ pub(crate) struct Wanted {
 /// The directory has the open channels with a name and the setting `listed`. Changes may take some seconds to appear.
 #[utoipa::path(get, path = "/v1/directory", tag = "channels", responses(
     (status = 200, description = "The groups that were found.", body = Groups),
+    (status = 422, description = "The cursor is not the `next` of a page.", body = Problem),
 ), params(Wanted))]
 pub(crate) async fn find_groups(
     caller: Caller,
@@ -70,24 +82,29 @@ pub(crate) async fn find_groups(
 ) -> Result<Json<Groups>, Problem> {
     let app = &caller.app;
     let tenant = caller.bearer.tenant;
+    let offset = found::offset(wanted.cursor.as_deref())?;
+    let store = app.store().await?;
     let query = finding::Query::new(&wanted.q);
-    if query.is_none() && !wanted.q.trim().is_empty() {
-        return Ok(Json(Groups { groups: Vec::new() }));
-    }
-    let candidates = app.store().await?.groups_like(tenant, query.as_ref()).await?;
-    let rank = move |name: &str| query.as_ref().map_or(Some(0), |query| query.rank(name));
-    let ranking = rank.clone();
-    let ranking = candidates.into_iter().filter_map(move |(channel, name)| Some((ranking(&name)?, channel)));
-    let mut ranked = caller.in_turn(|| Vec::from_iter(ranking)).await?;
-    ranked.sort_by_key(|(rank, _)| *rank);
-    let read =
-        join_all(ranked.into_iter().take(FOUND_MAX).map(|(_, channel)| app.listed_group(tenant, channel)))
-            .await;
+    let Found { hits, is_complete } = match &query {
+        Some(query) => {
+            let mut found = store.groups_like(tenant, query).await?;
+            found.hits.drain(..offset.min(found.hits.len()));
+            found
+        }
+        None if wanted.q.trim().is_empty() => {
+            Found { hits: store.largest_groups(tenant, offset, FOUND_MAX + 1).await?, is_complete: true }
+        }
+        None => found::nothing(),
+    };
+    let (hits, next) = found::page(hits.into_iter(), offset);
+    let read = join_all(hits.iter().map(|hit| app.listed_group(tenant, hit.channel))).await;
     // A shard that does not answer must not hide the groups of the others.
+    let complete = (!is_complete || read.iter().any(Result::is_err)).then_some(false);
     let mut groups: Vec<_> = read.into_iter().flatten().flatten().collect();
+    let rank = |name: &str| query.as_ref().map_or(Some(Rank::default()), |query| query.rank(name));
     groups.retain(|group| rank(&group.name).is_some());
     groups.sort_by_cached_key(|group| (rank(&group.name), Reverse(group.members)));
-    Ok(Json(Groups { groups }))
+    Ok(Json(Groups { groups, next, complete }))
 }
 
 impl App {

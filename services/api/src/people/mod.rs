@@ -3,6 +3,7 @@
 pub(crate) mod backend_users;
 pub(crate) mod colleagues;
 pub(crate) mod contacts;
+pub(crate) mod found;
 pub(crate) mod ice;
 pub(crate) mod preferences;
 pub(crate) mod presence;
@@ -12,14 +13,14 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use serde::{Deserialize, Serialize};
-use throng_api_core::{DisplayName, Name, finding};
-use throng_database::{Listed, Person, ServerRole, Store};
+use throng_api_core::{DisplayName, Name};
+use throng_database::{Found, Listed, Person, ServerRole, Store};
 use throng_wire::{BlobId, Code, UserId};
 use utoipa::ToSchema;
 
 use crate::app::extract::{Json, Query, Verified};
 use crate::app::{App, login_ended, no_account};
-use crate::limits::{FOUND_MAX, LOOKUP_MAX};
+use crate::limits::LOOKUP_MAX;
 use crate::problem::Problem;
 
 /// The public profile of a user.
@@ -121,9 +122,15 @@ pub(crate) struct ProfileChange {
 }
 
 /// The profiles that were found.
-#[derive(Serialize, ToSchema)]
+#[derive(Default, Serialize, ToSchema)]
 pub(crate) struct Profiles {
-    pub(crate) users: Vec<Profile>,
+    users: Vec<Profile>,
+    /// The `cursor` of the next page for `q`, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    next: Option<String>,
+    /// False if `q` selects too many people for all of them to be on the pages. Type more. Otherwise it is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    complete: Option<bool>,
 }
 
 /// The users to look up, by name or by id.
@@ -136,8 +143,10 @@ pub(crate) struct Wanted {
     /// Up to 100 users, each as an id or as `sub:SUBJECT`, separated by commas.
     #[param(format = "ids-to-find")]
     ids: Option<String>,
-    /// A part of a name or display name. You get the best 20.
+    /// Parts of a name or display name, in any order. You get the best 20.
     q: Option<String>,
+    /// The `next` of the previous page, with the same `q`.
+    cursor: Option<String>,
 }
 
 /// Get your own profile
@@ -215,7 +224,7 @@ async fn choose_name(store: &Store, person: &mut Person, name: &Name) -> Result<
 #[utoipa::path(get, path = "/v1/users", tag = "people", responses(
     (status = 200, description = "The profiles that were found.", body = Profiles),
     (status = 400, description = "Not exactly one parameter is given, or an id is malformed.", body = Problem),
-    (status = 422, description = "More than 100 ids.", body = Problem),
+    (status = 422, description = "More than 100 ids, or the cursor is not the `next` of a page.", body = Problem),
 ), params(Wanted))]
 pub(crate) async fn find_users(
     State(app): State<Arc<App>>,
@@ -226,36 +235,32 @@ pub(crate) async fn find_users(
         app.person(bearer).await?;
     }
     if let (true, None, Some(ids), None) = (bearer.is_service, &wanted.name, &wanted.ids, &wanted.q) {
-        return Ok(Json(Profiles { users: app.profiles(bearer.tenant, &ids_of(&app, ids)?).await? }));
+        let users = app.profiles(bearer.tenant, &ids_of(&app, ids)?).await?;
+        return Ok(Json(Profiles { users, ..Profiles::default() }));
     }
     let Some(store) = app.accounts_of(bearer.tenant).await? else {
-        return Ok(Json(Profiles { users: Vec::new() }));
+        return Ok(Json(Profiles::default()));
     };
-    let found = match (wanted.name, wanted.ids, wanted.q) {
+    let mut profiles = Profiles::default();
+    let people = match (wanted.name, wanted.ids, wanted.q) {
         (Some(name), None, None) => named(store, &name).await?.into_iter().collect(),
         (None, Some(ids), None) => store.people(&ids_of(&app, &ids)?).await?,
-        (None, None, Some(text)) => search(store, &text).await?,
+        (None, None, Some(text)) => {
+            let offset = found::offset(wanted.cursor.as_deref())?;
+            let Found { hits, is_complete } = found::people(store, &text).await?;
+            let (people, next) = found::page(hits.into_iter().skip(offset), offset);
+            profiles.next = next;
+            profiles.complete = (!is_complete).then_some(false);
+            people
+        }
         _ => return Err(Problem::new(Code::PROTOCOL, "Pass one of `name`, `ids` and `q`.")),
     };
-    Ok(Json(Profiles { users: found.into_iter().map(Profile::from).collect() }))
+    Ok(Json(Profiles { users: people.into_iter().map(Profile::from).collect(), ..profiles }))
 }
 
 async fn named(store: &Store, name: &str) -> Result<Option<Person>, Problem> {
     let Ok(name) = Name::parse(name) else { return Ok(None) }; // no account can have an invalid name
     Ok(store.person_named(&name).await?)
-}
-
-/// The owner of exactly this name comes first, so that no one can push them out with similar ones.
-pub(crate) async fn search(store: &Store, text: &str) -> Result<Vec<Person>, Problem> {
-    let Some(query) = finding::Query::new(text) else { return Ok(Vec::new()) };
-    let exact = named(store, text.trim().trim_start_matches('@')).await?;
-    let rank = |person: &Person| {
-        [&person.name, &person.display_name].into_iter().filter_map(|name| query.rank(name)).min()
-    };
-    let mut others = store.people_like(&query).await?;
-    others.retain(|person| rank(person).is_some() && Some(person) != exact.as_ref());
-    others.sort_by_cached_key(rank);
-    Ok(exact.into_iter().chain(others).take(FOUND_MAX).collect())
 }
 
 fn ids_of(app: &App, list: &str) -> Result<Vec<UserId>, Problem> {

@@ -87,7 +87,7 @@ enum ErasureStage {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct ErasureState {
     state: ErasureStage,
-    /// Up to 256 channels in which a legal hold keeps the user's messages. They are erased when it ends.
+    /// The channels in which a legal hold keeps the user's messages. They are erased when it ends.
     held: Vec<String>,
 }
 
@@ -135,8 +135,8 @@ pub(crate) async fn show_erasure(
     } else {
         ErasureStage::Erasing
     };
-    let held = store.erasure_channels(of, ChannelState::Held, ChannelId::NIL).await?;
-    Ok(Json(ErasureState { state, held: held.iter().map(|it| it.0.to_string()).collect() }))
+    let held = store.held_channels(of).await?;
+    Ok(Json(ErasureState { state, held: held.iter().map(ChannelId::to_string).collect() }))
 }
 
 pub(crate) async fn take_turn(app: &Arc<App>, job: Erasure) -> Result<(), Problem> {

@@ -119,6 +119,13 @@ fn the_list_of_accounts_gets_a_second_page_only_when_the_first_overflows() {
     assert_eq!(sign_up(&rig, last, PASSWORD).status, 201);
     assert_eq!(page("people"), (full.to_vec(), Some(last.clone())));
     assert_eq!(page(&format!("people?cursor={last}")), (vec![last.clone()], None));
+    // The first text is the beginning of these names, and the second one a part of them.
+    for text in ["user", "ser"] {
+        let (first, next) = page(&format!("people?q={text}"));
+        assert_eq!(first, full);
+        let next = next.expect("a second page");
+        assert_eq!(page(&format!("people?q={text}&cursor={next}")), (vec![last.clone()], None));
+    }
 }
 
 /// Senders with close numbers are looked up in one request, and only some requests are in flight at a time.

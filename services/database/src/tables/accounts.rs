@@ -1,16 +1,15 @@
 //! Accounts, and what other users see of them.
 
 use std::collections::BTreeSet;
-use std::fmt::Write;
 
+use sqlx::Row;
 use sqlx::any::AnyRow;
-use sqlx::{AssertSqlSafe, Row};
 use throng_api_core::Name;
 use throng_runtime::unix_millis;
 use throng_wire::{BlobId, UserId};
 
 use super::erasures::{is_retired, retire};
-use super::parameters::sql;
+use super::parameters::{rows_in, sql};
 use super::{Added, Link, NewLogin, finding, links};
 use crate::limits::PARAMETERS_MAX;
 use crate::{Store, parsed};
@@ -155,27 +154,16 @@ impl Store {
     /// Returns the people with these ids. Unknown ids are left out.
     pub async fn people(&self, users: &[UserId]) -> Result<Vec<Person>, sqlx::Error> {
         let distinct = Vec::from_iter(BTreeSet::from_iter(users.iter().copied()));
+        let select =
+            "SELECT user_id, name, display_name, photo, findable, owner, status FROM accounts WHERE user_id";
         let mut people = Vec::new();
         for some in distinct.chunks(PARAMETERS_MAX) {
-            people.extend(self.some_people(some).await?);
+            for row in rows_in(select, some).fetch_all(&self.0).await? {
+                people.push(person(&row)?);
+            }
         }
         people.sort_unstable_by(|one, other| one.name.cmp(&other.name));
         Ok(people)
-    }
-
-    async fn some_people(&self, users: &[UserId]) -> Result<Vec<Person>, sqlx::Error> {
-        let mut sql = String::from(
-            "SELECT user_id, name, display_name, photo, findable, owner, status FROM accounts WHERE user_id IN (",
-        );
-        for number in 1..=users.len() {
-            write!(sql, "{}${number}", if number == 1 { "" } else { ", " }).expect("a string has room");
-        }
-        sql.push(')');
-        let mut rows = sqlx::query(AssertSqlSafe(sql)); // it consists of the literals above and numbers
-        for user in users {
-            rows = rows.bind(user.to_string());
-        }
-        rows.fetch_all(&self.0).await?.iter().map(person).collect()
     }
 
     /// Stores the display name and the status of a person, and whether a part of a name finds them.

@@ -97,20 +97,21 @@ impl Store {
         Ok(queued.execute(&self.0).await?.rows_affected() > 0)
     }
 
-    /// Returns webhooks with events, the fast lanes first. Accounts take turns, and their requests in flight count.
+    /// Returns webhooks with events, up to the size of each lane. Accounts take turns, and their requests in flight count.
     pub async fn due(&self, epoch: Epoch) -> Result<Vec<(String, Lane)>, sqlx::Error> {
         let rows = sqlx::query(
-            "SELECT id, lane FROM (SELECT id, lane, due_ms, ROW_NUMBER() OVER (PARTITION BY lane, tenant, accounts.owner \
+            "SELECT id, lane FROM (SELECT id, lane, ROW_NUMBER() OVER (PARTITION BY lane ORDER BY place, due_ms) AS turn \
+             FROM (SELECT id, lane, due_ms, ROW_NUMBER() OVER (PARTITION BY lane, tenant, accounts.owner \
              ORDER BY due_ms <= $1, due_ms) AS place FROM outgoing_webhooks AS hook \
              LEFT JOIN accounts ON user_id = hook.owner WHERE (due_ms <= $1 OR holder <> '') \
              AND EXISTS (SELECT 1 FROM webhook_cursors WHERE webhook = id AND queued_ms > 0 AND head_epoch = $3)) AS due \
-             WHERE place <= $2 AND due_ms <= $1 ORDER BY lane % 2, place, due_ms LIMIT $4",
+             WHERE place <= $2 AND due_ms <= $1) AS turns WHERE turn <= $4 ORDER BY lane % 2, turn",
         );
         let rows = rows
             .bind(now())
             .bind(DELIVERIES_PER_ACCOUNT)
             .bind(epoch.0 as i64)
-            .bind((Lane::ALL.len() * DELIVERIES_PER_LANE) as i64)
+            .bind(DELIVERIES_PER_LANE as i64)
             .fetch_all(&self.0)
             .await?;
         rows.iter()

@@ -156,6 +156,16 @@ impl Store {
         rows.iter().map(|row: &AnyRow| Ok((parsed(row, 0)?, Seq(number(row, 1)?)))).collect()
     }
 
+    /// Returns all channels in which a legal hold has stopped an erasure.
+    pub async fn held_channels(
+        &self,
+        (tenant, user): (Tenant, UserId),
+    ) -> Result<Vec<ChannelId>, sqlx::Error> {
+        let rows = "SELECT channel FROM erasure_channels WHERE tenant = $1 AND user_id = $2 AND state = $3 ORDER BY channel";
+        let rows = sql!(rows, tenant, user, ChannelState::Held as i64).fetch_all(&self.0).await?;
+        rows.iter().map(|row| parsed(row, 0)).collect()
+    }
+
     /// Stores the progress of an erasure in one channel.
     pub async fn advance_erasure(
         &self,

@@ -1,72 +1,109 @@
-//! The index by which people and listed groups are found.
+//! Finds people and listed groups by their names, and keeps the index for that.
 
 use sqlx::any::AnyRow;
 use sqlx::{AssertSqlSafe, Row};
-use throng_api_core::finding::{Query, keys};
+use throng_api_core::finding::{Query, Rank, keys};
 use throng_wire::{ChannelId, Tenant, UserId};
 
 use super::Person;
 use super::accounts::person;
-use crate::limits::{FOUND_GROUPS_MAX, FOUND_MAX, FOUND_PEOPLE_MAX};
+use super::candidates::Candidates;
+use super::parameters::{rows_in, sql};
+use crate::limits::{CANDIDATES_MAX, FOUND_GROUPS_MAX, FOUND_PEOPLE_MAX, PARAMETERS_MAX};
 use crate::pool::Transaction;
-use crate::{Store, decoding};
+use crate::{Store, number, parsed};
 
 const PEOPLE: &str = "people";
-
-/// The ids whose names may be, or may contain, a text. [`Store::like`] binds its parameters.
-const CANDIDATES: &str = "SELECT id FROM (SELECT id FROM name_parts WHERE scope = $1 AND part = $2 LIMIT $5) AS exact UNION \
-     SELECT id FROM (SELECT id FROM name_parts WHERE scope = $1 AND part >= $3 AND part < $4 ORDER BY part LIMIT $5) AS partly UNION \
-     SELECT id FROM (SELECT id FROM name_parts WHERE scope = $1 AND part >= $6 AND part < $7 ORDER BY part LIMIT $5) AS reordered";
 
 /// With a plain condition on `scope`, SQLite prefers the primary key, and reads the names of everyone.
 const FORGET: &str = "DELETE FROM name_parts WHERE scope || '' = $1 AND id = $2";
 
+/// The hits of a search, the best first.
+#[derive(Clone, Debug)]
+pub struct Found<T> {
+    pub hits: Vec<T>,
+    /// False if the text selects too many names, so that some hits may be missing.
+    pub is_complete: bool,
+}
+
+/// A group in the directory.
+#[derive(Clone, Debug)]
+pub struct ListedGroup {
+    pub channel: ChannelId,
+    name: String,
+    members: u64,
+}
+
 impl Store {
-    /// Returns people whose names may contain a text, and whose accounts are not disabled.
-    pub async fn people_like(&self, query: &Query) -> Result<Vec<Person>, sqlx::Error> {
+    /// Returns the people whose names match, and whose accounts are not disabled.
+    pub async fn people_like(&self, query: &Query) -> Result<Found<Person>, sqlx::Error> {
         let select = "SELECT user_id, name, display_name, photo, findable, owner, status FROM accounts \
                       WHERE disabled_ms = 0 AND user_id";
-        let sql = format!("{select} IN ({CANDIDATES}) ORDER BY name");
-        self.like(sql, (PEOPLE, FOUND_PEOPLE_MAX), query).await?.iter().map(person).collect()
+        let ranked = |row: &AnyRow| {
+            let person = person(row)?;
+            let ranks = [&person.name, &person.display_name].map(|name| query.rank(name));
+            Ok(ranks.into_iter().flatten().min().map(|rank| (rank, person)))
+        };
+        let candidates = self.candidates(PEOPLE, query, FOUND_PEOPLE_MAX).await?;
+        let Found { mut hits, is_complete } =
+            self.matching(candidates, select, FOUND_PEOPLE_MAX, ranked).await?;
+        hits.sort_unstable_by(|one, other| (one.0, &one.1.name).cmp(&(other.0, &other.1.name)));
+        Ok(Found { hits: hits.into_iter().map(|(_, person)| person).collect(), is_complete })
     }
 
-    /// Returns listed groups with their names, the largest first: those whose names may contain a text, or else any.
+    /// Returns the listed groups whose names match. Of equally good names, the largest group comes first.
     pub async fn groups_like(
         &self,
         tenant: Tenant,
-        query: Option<&Query>,
-    ) -> Result<Vec<(ChannelId, String)>, sqlx::Error> {
-        let scope = tenant.0.to_string();
-        let rows = match query {
-            Some(query) => {
-                let sql = format!(
-                    "SELECT channel, name FROM listed_groups WHERE channel IN ({CANDIDATES}) ORDER BY members DESC"
-                );
-                self.like(sql, (&scope, FOUND_GROUPS_MAX), query).await?
-            }
-            None => {
-                let rows = sqlx::query(
-                    "SELECT channel, name FROM listed_groups WHERE scope = $1 ORDER BY members DESC LIMIT $2",
-                );
-                rows.bind(scope).bind(FOUND_MAX as i64).fetch_all(&self.0).await?
-            }
-        };
-        let group = |row: &AnyRow| {
-            Ok((row.try_get::<String, _>(0)?.parse().map_err(|e| decoding(0, e))?, row.try_get(1)?))
-        };
-        rows.iter().map(group).collect()
+        query: &Query,
+    ) -> Result<Found<ListedGroup>, sqlx::Error> {
+        let select = "SELECT channel, name, members FROM listed_groups WHERE channel";
+        let ranked = |group: ListedGroup| query.rank(&group.name).map(|rank| (rank, group));
+        let candidates = self.candidates(&tenant.0.to_string(), query, FOUND_GROUPS_MAX).await?;
+        let Found { mut hits, is_complete } =
+            self.matching(candidates, select, FOUND_GROUPS_MAX, |row| listed_group(row).map(ranked)).await?;
+        if !is_complete {
+            // Small groups with similar names must not crowd out a large one.
+            hits.extend(
+                self.largest_groups(tenant, 0, FOUND_GROUPS_MAX).await?.into_iter().filter_map(ranked),
+            );
+        }
+        hits.sort_unstable_by_key(|(rank, group)| (*rank, u64::MAX - group.members, group.channel));
+        hits.dedup_by_key(|(_, group)| group.channel);
+        Ok(Found { hits: hits.into_iter().map(|(_, group)| group).collect(), is_complete })
     }
 
-    async fn like(
+    /// Returns listed groups from a place in the order of their sizes on.
+    pub async fn largest_groups(
         &self,
-        sql: String,
-        (scope, most): (&str, usize),
-        query: &Query,
-    ) -> Result<Vec<AnyRow>, sqlx::Error> {
-        let rows = sqlx::query(AssertSqlSafe(sql)); // it consists of the literals above
-        let [whole, part] = query.ranges();
-        let rows = rows.bind(scope).bind(query.exact()).bind(whole.start).bind(whole.end).bind(most as i64);
-        rows.bind(part.start).bind(part.end).fetch_all(&self.0).await
+        tenant: Tenant,
+        offset: usize,
+        limit: usize,
+    ) -> Result<Vec<ListedGroup>, sqlx::Error> {
+        let select = "SELECT channel, name, members FROM listed_groups WHERE scope = $1 \
+                      ORDER BY members DESC LIMIT $2 OFFSET $3";
+        let rows = sql!(select, tenant.0.to_string(), limit as u64, offset as u64);
+        rows.fetch_all(&self.0).await?.iter().map(listed_group).collect()
+    }
+
+    /// Reads the rows of candidates until `enough` of them have a rank. `select` ends with the column of their ids.
+    async fn matching<T>(
+        &self,
+        candidates: Candidates,
+        select: &'static str,
+        enough: usize,
+        ranked: impl Fn(&AnyRow) -> Result<Option<(Rank, T)>, sqlx::Error>,
+    ) -> Result<Found<(Rank, T)>, sqlx::Error> {
+        let mut hits = Vec::new();
+        for (index, ids) in candidates.ids.chunks(PARAMETERS_MAX).enumerate() {
+            if hits.len() >= enough || index * PARAMETERS_MAX >= CANDIDATES_MAX {
+                return Ok(Found { hits, is_complete: false });
+            }
+            for row in rows_in(select, ids).fetch_all(&self.0).await? {
+                hits.extend(ranked(&row)?);
+            }
+        }
+        Ok(Found { hits, is_complete: candidates.is_complete })
     }
 
     /// Puts a group into the directory with its name and its number of members, or takes it out.
@@ -103,6 +140,10 @@ impl Store {
         }
         changes.commit().await
     }
+}
+
+fn listed_group(row: &AnyRow) -> Result<ListedGroup, sqlx::Error> {
+    Ok(ListedGroup { channel: parsed(row, 0)?, name: row.try_get(1)?, members: number(row, 2)? })
 }
 
 /// Replaces the names under which a person is found.

@@ -39,15 +39,15 @@ macro_rules! listing {
 }
 
 impl Store {
-    /// Returns the accounts from a name on, without those of which nothing is left to erase.
-    pub async fn list(&self, from: &str, limit: u32) -> Result<Vec<Listed>, sqlx::Error> {
-        let rows = sql!(
-            listing!("name >= $2 AND COALESCE(due_ms, 0) < $3 ORDER BY name LIMIT $4"),
-            confirmed_now(),
-            from,
-            i64::MAX,
-            limit
+    /// Returns the accounts whose names have a prefix, from a name on, without those of which nothing is left to erase.
+    pub async fn list(&self, prefix: &str, from: &str, limit: u32) -> Result<Vec<Listed>, sqlx::Error> {
+        // Most collations of PostgreSQL ignore punctuation at first, so `anna` is between `ann.a` and `ann.b`.
+        let select = listing!(
+            "name >= $2 AND substr(name, 1, length($5)) = $5 AND COALESCE(due_ms, 0) < $3 \
+             ORDER BY name LIMIT $4"
         );
+        let from = if from.is_empty() { prefix } else { from };
+        let rows = sql!(select, confirmed_now(), from, i64::MAX, limit, prefix);
         rows.fetch_all(&self.0).await?.iter().map(listed).collect()
     }
 

@@ -3,6 +3,7 @@
 mod accounts;
 mod backends;
 mod bots;
+mod candidates;
 mod certificates;
 mod deliveries;
 mod erasures;
@@ -20,12 +21,15 @@ mod retention;
 mod roles;
 mod second_factors;
 mod team;
+#[cfg(test)]
+mod tests;
 
 pub use self::accounts::{Account, Origin, Person};
 pub use self::backends::{BackendUser, ChannelData};
 pub use self::bots::{Added, KeyRow};
 pub use self::deliveries::{Cursor, Lane, Turn};
 pub use self::erasures::{ChannelState, Erasure};
+pub use self::finding::{Found, ListedGroup};
 pub use self::grants::GrantRow;
 pub use self::incoming::Incoming;
 pub use self::links::{Link, Purpose};

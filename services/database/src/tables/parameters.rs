@@ -1,5 +1,8 @@
 //! Statements with their parameters in one expression.
 
+use sqlx::AssertSqlSafe;
+use sqlx::any::{Any, AnyArguments};
+use sqlx::query::Query;
 use throng_wire::{ChannelId, DeviceId, Epoch, Seq, Tenant, UserId};
 
 /// A statement with the values of `$1`, `$2` and so on.
@@ -9,6 +12,13 @@ macro_rules! sql {
     };
 }
 pub(super) use sql;
+
+/// Completes a statement that ends with a column, so that it selects the rows with these ids.
+pub(super) fn rows_in(select: &'static str, ids: &[impl ToString]) -> Query<'static, Any, AnyArguments> {
+    let numbers = Vec::from_iter((1..=ids.len()).map(|number| format!("${number}")));
+    let rows = sqlx::query(AssertSqlSafe(format!("{select} IN ({})", numbers.join(", "))));
+    ids.iter().fold(rows, |rows, id| rows.bind(id.to_string()))
+}
 
 /// A value that is stored as a text or as a number.
 pub(super) trait Parameter {

@@ -47,9 +47,18 @@ impl NameQuery {
         &self.whole
     }
 
-    /// The folded part that selects best. Every name that matches contains it.
-    pub fn longest(&self) -> &str {
-        self.parts.iter().max_by_key(|part| part.len()).map_or("", String::as_str)
+    /// The folded parts, in the order in which they were typed. Every name that matches contains each of them.
+    pub fn parts(&self) -> &[String] {
+        &self.parts
+    }
+
+    /// Whether each part is one or more whole words of a name.
+    pub fn has_whole_words(&self, name: &str) -> bool {
+        let FoldedName { text, starts } = FoldedName::new(name);
+        let ends_word = |at: usize| at == text.len() || starts.contains(&at);
+        self.parts
+            .iter()
+            .all(|part| starts.iter().any(|&at| text[at..].starts_with(part) && ends_word(at + part.len())))
     }
 
     /// Returns 0 if a name is the query, 1 if it begins with it, 2 if each part begins a word, and 3 if it only contains them.
