@@ -208,6 +208,9 @@ pub const SEARCH_SAMPLE_WAIT_MAX: Duration = Duration::from_millis(50);
 /// Looking up the names of this many groups for `in:` costs one read.
 pub const SEARCH_NAMES_PER_READ: usize = 4;
 
+/// Groups whose names `in:` looks up, for 500 reads. A person in more of them gets an answer that is marked as incomplete.
+pub const SEARCH_NAMES_MAX: usize = 2_000;
+
 /// How long a block may take to reach the shards that enforce it before it is answered as pending. It usually takes a
 /// tenth of a second.
 pub const BLOCK_WAIT_MAX: Duration = Duration::from_secs(5);

@@ -4,10 +4,13 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use throng_api::FeedOptions;
-use throng_api::limits::SEARCH_SAMPLE_FROM;
-use throng_wire::frame::{Answer, ChatList, Fetch, Hits, Op, Page, Search};
+use throng_api::limits::{SEARCH_NAMES_MAX, SEARCH_SAMPLE_FROM};
+use throng_wire::frame::{
+    Answer, ChannelClass, ChatList, Consent, Describe, Fetch, Hits, Inbox, InboxFlags, Mark, Op, Page, Role,
+    Search, Settings, SyncEntry, Synced, UnreadReplies,
+};
 use throng_wire::limits::SEARCH_CHANNELS_MAX;
-use throng_wire::{ChannelId, MemberNo, MessageId, Seq, ServerTs, ShardId};
+use throng_wire::{ChannelId, MemberNo, MessageId, Seq, ServerTs, Setting, ShardId, UserId, UserSeq};
 
 use crate::rig::{Rig, message};
 
@@ -43,8 +46,46 @@ impl Chats {
                 }
                 Some(Page { channel, head: found.seq, messages: 0, events, changes: Vec::new() }.into())
             }
+            Op::Inbox(Inbox { before, limit }) => {
+                let end = self.channels.len().min(before.0 as usize);
+                let start = end.saturating_sub(limit.into());
+                let entries = self.channels[start..end].iter().rev().copied().map(group).collect();
+                Some(Synced { cursor: UserSeq(start as u64), more: start > 0, entries }.into())
+            }
+            Op::Describe(Describe { channel }) => {
+                let name = if channel == self.channels[0] { "Oldest" } else { "Other" };
+                let settings = Settings {
+                    channel,
+                    class: ChannelClass::Group,
+                    head: Seq(1),
+                    member: MemberNo(0),
+                    role: Role::Member,
+                    until: ServerTs(0),
+                    settings: Setting::write_all(&[Setting::Name(name.into())]).expect("short"),
+                };
+                Some(settings.into())
+            }
             _ => None,
         }
+    }
+}
+
+fn group(channel: ChannelId) -> SyncEntry {
+    SyncEntry {
+        channel,
+        has_left: false,
+        is_large: false,
+        consent: Consent::Given,
+        class: ChannelClass::Group,
+        peer: UserId::NIL,
+        head: Seq(1),
+        messages: 1,
+        read: Mark::default(),
+        own: 0,
+        mentions: 0,
+        replies: UnreadReplies::default(),
+        flags: InboxFlags::default(),
+        user_seq: UserSeq(1),
     }
 }
 
@@ -129,6 +170,18 @@ fn chats_that_do_not_fit_one_request_to_their_shard_are_searched_too() {
     let channels = channels_of(0, 2 * most + 1);
     scene.set(&channels, [0, most - 1, most, 2 * most].map(|at| (channels[at], 1)));
     assert_eq!(scene.pages("q=lunch&limit=4"), [[4, 3, 2, 1]], "a full page can be the last one");
+}
+
+#[test]
+fn an_old_group_is_found_by_its_name_or_the_answer_is_incomplete() {
+    let scene = Scene::new();
+    for (count, hits) in [(SEARCH_NAMES_MAX, 1), (SEARCH_NAMES_MAX + 1, 0)] {
+        let channels = channels_of(0, count);
+        scene.set(&channels, [(channels[0], 1), (channels[1], 1)]);
+        let page = scene.rig.get("/v1/search?q=lunch+in:oldest", &scene.rig.guest("guest", 1)).json();
+        assert_eq!(page["hits"].as_array().map(Vec::len), Some(hits), "{page}");
+        assert_eq!(page["complete"], hits == 1, "{page}");
+    }
 }
 
 #[test]

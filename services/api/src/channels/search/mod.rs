@@ -11,6 +11,7 @@ use std::time::Duration;
 use futures_util::StreamExt;
 use futures_util::stream::FuturesUnordered;
 use serde::{Deserialize, Serialize};
+use throng_database::Found;
 use throng_search_core::Query as Parsed;
 use throng_wire::frame::{Hits, Search};
 use throng_wire::limits::{SEARCH_CHANNELS_MAX, SEARCH_HITS_MAX};
@@ -58,7 +59,8 @@ pub(crate) struct SearchPage {
     /// The `cursor` of the next page, if there is one. It can also follow a short page, which ends after 128 KiB of text.
     #[serde(skip_serializing_if = "Option::is_none")]
     next: Option<String>,
-    /// False if hits may be missing, because a part of the index is behind or did not answer. Search again later.
+    /// False if hits may be missing, because a part of the index is behind or did not answer. Search again later. It is also
+    /// false if `in:` has a name, and you are in more than 2,000 groups; pass `channel` instead.
     complete: bool,
 }
 
@@ -108,13 +110,14 @@ pub(crate) async fn search_messages(
     let entrant = caller.app.searchers.enter(caller.bearer, SEARCHES_PER_PERSON);
     let _counted =
         entrant.ok_or_else(|| Problem::too_often("searches at the same time", Duration::from_secs(1)))?;
-    let channels = match &wanted.channel {
-        Some(channel) => vec![id(channel)?],
+    let Found { hits: channels, is_complete } = match &wanted.channel {
+        Some(channel) => Found { hits: vec![id(channel)?], is_complete: true },
         None => operators::channels(&caller, &query).await?,
     };
     let sender = operators::sender(&caller, &query).await?;
     let search = Search { slot: Slot(0), query: wanted.q, sender, since, before, limit: limit + 1, channels };
-    page::fill(&caller, Arc::new(query), search).await.map(Json)
+    let page = page::fill(&caller, Arc::new(query), search).await?;
+    Ok(Json(SearchPage { complete: page.complete && is_complete, ..page }))
 }
 
 /// Sends each shard its part of the channels, and merges the answers.
