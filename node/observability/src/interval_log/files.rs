@@ -7,7 +7,7 @@ use std::{fs, io};
 use hdrhistogram::serialization::V2DeflateSerializer;
 use hdrhistogram::serialization::interval_log::{IntervalLogWriterBuilder, Tag};
 
-use super::Interval;
+use super::{Interval, SOURCE};
 use crate::append::append_lines;
 use crate::calendar;
 use crate::settings::IntervalLogSettings;
@@ -79,7 +79,8 @@ fn encode(interval: &Interval, base_ms: u64, is_first: bool) -> io::Result<Vec<u
     let mut serializer = V2DeflateSerializer::new();
     let base = SystemTime::UNIX_EPOCH + Duration::from_millis(base_ms);
     let mut builder = IntervalLogWriterBuilder::new();
-    builder.add_comment("throng; times in nanoseconds").with_start_time(base).with_base_time(base);
+    builder.add_comment("throng; times in nanoseconds").add_comment(&SOURCE);
+    builder.with_start_time(base).with_base_time(base);
     builder.with_max_value_divisor(MAX_VALUE_DIVISOR).begin_log_with(&mut header, &mut serializer)?;
     // The library starts every log with the header, also one that continues a file.
     let mut writer = builder.begin_log_with(&mut lines, &mut serializer)?;

@@ -3,7 +3,9 @@
 mod files;
 
 use std::collections::BTreeMap;
+use std::hash::{BuildHasher, RandomState};
 use std::io;
+use std::sync::LazyLock;
 use std::time::{Duration, Instant};
 
 use crossbeam_channel::{Receiver, RecvTimeoutError, Sender, bounded};
@@ -19,6 +21,11 @@ const STOP_WAIT: Duration = Duration::from_secs(5);
 
 /// Minimum time between two log lines about failed writes.
 const WARN_EVERY: Duration = Duration::from_secs(60);
+
+/// A comment that names this process in all its logs. With it, `throng-loadgen merge` tells overlapping logs of one node from
+/// those of nodes that have started together.
+pub(crate) static SOURCE: LazyLock<String> =
+    LazyLock::new(|| format!("[Source: {:016x}]", RandomState::new().hash_one(())));
 
 type Histograms = BTreeMap<(Stage, ThreadKind), Histogram<u64>>;
 

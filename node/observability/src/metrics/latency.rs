@@ -38,6 +38,7 @@ impl StageTimes {
         let started = SystemTime::now() - uptime;
         let mut writer = IntervalLogWriterBuilder::new()
             .add_comment("throng; times in nanoseconds, since the start of the node")
+            .add_comment(&crate::interval_log::SOURCE)
             .with_start_time(started)
             .with_base_time(started)
             .with_max_value_divisor(1e6)
