@@ -3,8 +3,8 @@
 mod agents;
 mod capacity;
 mod discovery;
+mod merge;
 mod profiles;
-
 mod report;
 mod rig;
 mod transports;

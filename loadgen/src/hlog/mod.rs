@@ -1,6 +1,7 @@
 //! Interval logs in the format of the HdrHistogram tools.
 
 mod decode;
+mod parse;
 mod read;
 mod stream;
 
@@ -11,6 +12,7 @@ use hdrhistogram::Histogram;
 use hdrhistogram::serialization::V2DeflateSerializer;
 use hdrhistogram::serialization::interval_log::{IntervalLogWriterBuilder, IntervalLogWriterError, Tag};
 
+pub(crate) use parse::{Line, Log, logs};
 pub(crate) use read::Totals;
 pub(crate) use stream::Stream;
 

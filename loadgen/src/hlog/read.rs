@@ -4,16 +4,12 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use anyhow::{Context, bail};
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
 use hdrhistogram::Histogram;
-use hdrhistogram::serialization::interval_log::{IntervalLogHistogram, IntervalLogIterator, LogEntry};
+
+use super::parse::{Line, logs};
 
 /// Number of different tags. A node has about 50, and the generator 3.
 const TAGS_MAX: usize = 1024;
-
-/// The tag for intervals that have none.
-const UNTAGGED: &str = "untagged";
 
 /// The sum of any number of logs.
 #[derive(Clone, Debug, Default)]
@@ -26,40 +22,33 @@ pub(crate) struct Totals {
 impl Totals {
     /// Adds all intervals of a log.
     pub(crate) fn read(&mut self, log: &[u8]) -> anyhow::Result<()> {
-        let mut base = Duration::ZERO;
-        for entry in IntervalLogIterator::new(log) {
-            match entry.ok().context("this is not an HdrHistogram interval log")? {
-                LogEntry::BaseTime(time) => base = time,
-                LogEntry::StartTime(_) => {}
-                LogEntry::Interval(interval) => self.interval(base, &interval)?,
-            }
-        }
-        Ok(())
+        logs(str::from_utf8(log)?)?.iter().flat_map(|log| &log.lines).try_for_each(|line| self.add_line(line))
     }
 
-    fn interval(&mut self, base: Duration, interval: &IntervalLogHistogram<'_>) -> anyhow::Result<()> {
-        let bytes = STANDARD.decode(interval.encoded_histogram()).ok();
-        let histogram = bytes.and_then(|bytes| super::decode::histogram(&bytes));
-        let tag = interval.tag().map_or(UNTAGGED, |tag| tag.as_str());
-        self.add(
-            tag,
-            &histogram
-                .with_context(|| format!("a histogram of {tag} is damaged or has more than 3 digits"))?,
-        )?;
-        let from = base.saturating_add(interval.start_timestamp());
-        let to = from.saturating_add(interval.duration());
+    pub(crate) fn add_line(&mut self, line: &Line<'_>) -> anyhow::Result<()> {
+        self.add(line.tag, &line.histogram(1)?)?;
+        let [from, to] =
+            [line.from_ms, line.to_ms()].map(|ms| Duration::from_millis(ms.try_into().unwrap_or(0)));
         self.span = Some(self.span.map_or((from, to), |(first, last)| (first.min(from), last.max(to))));
         Ok(())
     }
 
-    /// Adds a histogram. The sum has the resolution of the first one with this tag.
+    /// Adds a histogram. The sum has the finest resolution of its parts, so their order does not matter.
     pub(crate) fn add(&mut self, tag: &str, histogram: &Histogram<u64>) -> anyhow::Result<()> {
         if self.by_tag.len() >= TAGS_MAX && !self.by_tag.contains_key(tag) {
             bail!("there are more than {TAGS_MAX} tags");
         }
+        let failure = || format!("cannot add the histograms of {tag}");
         let sum = self.by_tag.entry(tag.into()).or_insert_with(|| Histogram::new_from(histogram));
+        let lowest = sum.low().min(histogram.low());
+        let digits = sum.sigfig().max(histogram.sigfig());
+        if (lowest, digits) != (sum.low(), sum.sigfig()) {
+            let coarse = std::mem::replace(sum, Histogram::new_with_bounds(lowest, 2 * lowest, digits)?);
+            sum.auto(true);
+            sum.add(coarse).with_context(failure)?;
+        }
         sum.auto(true);
-        sum.add(histogram).with_context(|| format!("cannot add the histograms of {tag}"))
+        sum.add(histogram).with_context(failure)
     }
 
     /// Returns what was added after `earlier`, or `None` if a count has fallen.
