@@ -131,7 +131,7 @@ class EarlyEnds(WithNode):
         with Stopped(self.server):
             earlier = len(run.text("stderr"))
             run.wait_until(lambda: "(0/s)" in run.text("stderr")[earlier:])
-            run.process.terminate()  # ends the sending
+            run.process.send_signal(signal.SIGUSR1)  # ends the sending
             run.wait_for_next_line()
             report = self.assert_interrupted(run, "waiting for acks and deliveries")
         self.assertGreater(report["phases"][0]["sent"], report["phases"][0]["acked"])

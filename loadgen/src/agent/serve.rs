@@ -114,7 +114,7 @@ impl Agent<'_> {
                 return sender.send(&Update::Failed("it was stopped".into()));
             }
             match order {
-                Ok(Ok(Order::Finish)) => child.signal(Signal::TERM),
+                Ok(Ok(Order::Finish)) => child.signal(Signal::USR1),
                 Ok(Ok(Order::Interrupt)) => child.signal(Signal::INT),
                 Ok(Err(error)) => return Err(error),
                 Err(RecvTimeoutError::Disconnected) => return Err(io::ErrorKind::BrokenPipe.into()),

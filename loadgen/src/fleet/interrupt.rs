@@ -1,4 +1,4 @@
-//! Signals: Ctrl-C ends the run, SIGTERM only stops the sending.
+//! Signals: Ctrl-C and SIGTERM interrupt the run. SIGUSR1 only stops the sending, for callers that choose its length.
 
 use std::io;
 use std::sync::Arc;
@@ -10,31 +10,36 @@ use tokio::signal::unix::{Signal, SignalKind, signal};
 /// The signals received so far.
 #[derive(Clone, Default)]
 pub(crate) struct Interrupt {
-    is_pressed: Arc<AtomicBool>,
+    is_interrupted: Arc<AtomicBool>,
     is_finishing: Arc<AtomicBool>,
 }
 
 impl Interrupt {
-    /// Starts a thread that waits for both signals until the process ends.
+    /// Starts a thread that waits for these signals until the process ends.
     pub(crate) fn watch(waker: Waker) -> io::Result<Self> {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
         let guard = runtime.enter();
         let interrupt = signal(SignalKind::interrupt())?;
         let terminate = signal(SignalKind::terminate())?;
+        let finish = signal(SignalKind::user_defined1())?;
         drop(guard);
         let asked = Self::default();
-        let pressed = Arc::clone(&asked.is_pressed);
+        let interrupted = Arc::clone(&asked.is_interrupted);
         let finishing = Arc::clone(&asked.is_finishing);
         std::thread::Builder::new().name("signals".into()).spawn(move || {
             runtime.block_on(async {
-                tokio::join!(note(interrupt, &pressed, &waker), note(terminate, &finishing, &waker))
+                tokio::join!(
+                    note(interrupt, &interrupted, &waker),
+                    note(terminate, &interrupted, &waker),
+                    note(finish, &finishing, &waker)
+                )
             });
         })?;
         Ok(asked)
     }
 
-    pub(crate) fn is_pressed(&self) -> bool {
-        self.is_pressed.load(Ordering::Relaxed)
+    pub(crate) fn is_interrupted(&self) -> bool {
+        self.is_interrupted.load(Ordering::Relaxed)
     }
 
     pub(crate) fn is_finishing(&self) -> bool {

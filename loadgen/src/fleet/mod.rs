@@ -236,12 +236,12 @@ impl Fleet {
         self.open
     }
 
-    /// Whether the run was interrupted with Ctrl-C.
+    /// Whether the run was interrupted with Ctrl-C or SIGTERM.
     pub(crate) fn is_interrupted(&self) -> bool {
-        self.interrupt.is_pressed()
+        self.interrupt.is_interrupted()
     }
 
-    /// Whether to stop sending now, but still check everything that was sent (SIGTERM).
+    /// Whether to stop sending now, but still check everything that was sent (SIGUSR1).
     pub(crate) fn is_finishing(&self) -> bool {
         self.interrupt.is_finishing()
     }

@@ -80,6 +80,6 @@ impl Stop {
     }
 
     pub(crate) fn is_requested(&self) -> bool {
-        self.0.is_pressed() || self.0.is_finishing()
+        self.0.is_interrupted()
     }
 }

@@ -14,7 +14,7 @@ use crate::slo::Objective;
 #[derive(Debug, Subcommand)]
 pub(crate) enum Scenario {
     /// Send the traffic of a kind of application: direct chats, groups and history reads at random times. Check every
-    /// sequence at every member and against the history. SIGTERM ends the sending early.
+    /// sequence at every member and against the history. SIGUSR1 ends the sending early.
     Profile(ProfileArgs),
     /// Give users direct chats with history, for a profile with a `[past]`. Its name is the --run-id.
     Fill(FillArgs),
@@ -23,7 +23,7 @@ pub(crate) enum Scenario {
     /// Hold idle sessions and measure the server's memory and CPU time per session.
     Idle(IdleArgs),
     /// Exchange messages between pairs of users, and check every sequence at both ends and against the history.
-    /// SIGTERM ends the sending early; everything sent until then is still checked.
+    /// SIGUSR1 ends the sending early; everything sent until then is still checked.
     Messenger(MessengerArgs),
     /// Measure how many messages per second the cluster commits, or the ack latency at a fixed rate.
     Publish(PublishArgs),

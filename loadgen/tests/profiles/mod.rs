@@ -204,6 +204,23 @@ fn sessions_sign_in_again_and_miss_nothing_when_the_node_restarts() {
 }
 
 #[test]
+fn a_run_that_is_terminated_does_not_pass_and_leaves_its_report() {
+    let node = Node::start("");
+    for (scenario, sign) in [
+        ("profile messenger --sessions 10 --rate 50 --duration 1h", "acked"),
+        ("publish --sessions 2 --channels 2 --rate 20 --duration 1h", "acked"),
+        ("idle --sessions 2 --hold 1h", "holding"),
+    ] {
+        let words = format!("run {scenario} --json report.json");
+        let mut run = node.start_against(&Vec::from_iter(words.split(' ')));
+        run.wait_for(sign);
+        run.signal("TERM");
+        let report = run.report();
+        assert!(report["outcome"] == "interrupted" && report["has_ended_early"] == true, "{report:#}");
+    }
+}
+
+#[test]
 fn a_profile_beyond_the_limits_of_the_gateway_fails_the_preflight() {
     let node = Node::start("[limits]\nprofile = \"strict\"");
     let large = node.write("large.toml", &built_in("messenger").replace("bytes = 1024", "bytes = 100000"));

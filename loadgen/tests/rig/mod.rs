@@ -26,10 +26,10 @@ pub(super) struct Process {
 }
 
 impl Process {
-    /// Lets a run send for another half second, and then ends its sending with SIGTERM.
+    /// Lets a run send for another half second, and then ends its sending with SIGUSR1.
     pub(super) fn finish(&self) {
         std::thread::sleep(Duration::from_millis(500));
-        self.signal("TERM");
+        self.signal("USR1");
     }
 
     /// Starts `throng-loadgen`. Its temporary files are in its directory too.

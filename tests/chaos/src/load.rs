@@ -148,7 +148,10 @@ impl Load {
 
     /// Stops the sending, waits until the generator has checked everything, and reads its results.
     pub(super) fn finish(mut self) -> Result<Findings> {
-        let status = self.child.terminate(self.schedule + END_MAX).context("the load generator")?;
+        if self.child.is_running() {
+            self.child.signal("USR1")?;
+        }
+        let status = self.child.wait_within(self.schedule + END_MAX).context("the load generator")?;
         let report: Value = file::json(&self.report).unwrap_or_default();
         let is_good = is_correct(status);
         if !is_good {

@@ -25,8 +25,6 @@ pub(crate) struct Kind {
     pub(super) audit: Audit,
     /// Selects the transport of each user.
     pub(super) transport: fn(SessionNo) -> usize,
-    /// Whether SIGTERM ends the sending.
-    pub(super) stops_on_sigterm: bool,
     /// Whether a refused send misses the objective.
     pub(super) forbids_refusals: bool,
     // The words for the parts of the run in errors and in the reasons of a report.
@@ -41,7 +39,6 @@ impl Kind {
         name: "profile",
         audit: Audit::FirstMember,
         transport: |user| user,
-        stops_on_sigterm: true,
         forbids_refusals: true,
         cannot_create: "cannot create or join a channel",
         setting_up: "setting up the channels",
@@ -64,7 +61,6 @@ impl Kind {
         name: "publish",
         audit: Audit::Heads,
         transport: |user| user,
-        stops_on_sigterm: false,
         forbids_refusals: false,
         cannot_create: "cannot make a channel",
         setting_up: "making the channels",

@@ -235,7 +235,7 @@ impl Task for Users<'_> {
             State::Send { until } => {
                 let is_spent = self.sender.is_spent() && self.reads.as_ref().is_none_or(Reads::is_spent);
                 ((is_spent || self.throttle.is_some()) && until.is_none_or(|until| now >= until))
-                    || (self.kind.stops_on_sigterm && driver.fleet.is_finishing())
+                    || driver.fleet.is_finishing()
             }
             State::Drain if !self.kind.audit.has_subscribers() => self.is_answered(),
             State::Drain if now < self.next_check => false,
