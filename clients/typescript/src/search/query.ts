@@ -6,7 +6,7 @@ import { split } from "./words.js";
 
 const QUERY_BYTES_MAX = 512;
 const QUERY_WORDS_MAX = 64;
-/** A shorter word is not taken as a beginning. */
+/** A shorter phrase is not taken as a beginning. */
 const PREFIX_BYTES_MIN = 3;
 
 /** What stands between spaces, unless they are in quotes. The keyboards of phones replace straight quotes. */
@@ -16,7 +16,7 @@ const OPERATOR = /^(from|in|before|after|has):["“”„]*(.*?)["“”„]*$/i
 /** Words that follow one another: a text in quotes, or one without spaces. */
 export interface Phrase {
   readonly words: readonly string[];
-  /** Whether it also matches words that begin with it. */
+  /** Whether its last word also matches the words that begin with it. */
   readonly isPrefix: boolean;
 }
 
@@ -53,7 +53,9 @@ export function parseQuery(text: string, utcOffset = -new Date().getTimezoneOffs
     .map(({ words, isOpen }, at, all) => ({
       words: words.map(({ text }) => text),
       isPrefix:
-        at === all.length - 1 && isOpen && words.length === 1 && encodeText(words[0]!.text).length >= PREFIX_BYTES_MIN,
+        at === all.length - 1 &&
+        isOpen &&
+        encodeText(words.map(({ text }) => text).join("")).length >= PREFIX_BYTES_MIN,
     }));
   const { from, in: chat, has, after, before } = values;
   if (has && has !== "file") throw refused("After has: only file is allowed.");

@@ -30,7 +30,10 @@ export function snippetOf({ phrases, hasFile }: Query, texts: readonly string[])
 
 function matchesOf({ words: wanted, isPrefix }: Phrase, words: readonly Word[]): Span[] {
   const isAt = (first: number) =>
-    wanted.every((text, at) => (isPrefix ? words[first]!.text.startsWith(text) : words[first + at]?.text === text));
+    wanted.every((text, at) => {
+      const word = words[first + at]?.text;
+      return isPrefix && at === wanted.length - 1 ? word?.startsWith(text) : word === text;
+    });
   return words.flatMap(({ start }, at) => (isAt(at) ? [[start, words[at + wanted.length - 1]!.end] as const] : []));
 }
 

@@ -6,7 +6,7 @@ pub const WORD_BYTES_MAX: usize = 64;
 /// Words of a query. Each is one list to read in each segment, and a Chinese character counts as one.
 pub const QUERY_WORDS_MAX: usize = 64;
 
-/// A shorter word is not taken as a beginning, because it would stand for several percent of the dictionary.
+/// A shorter phrase is not taken as a beginning, because it would stand for several percent of the dictionary.
 pub const PREFIX_BYTES_MIN: usize = 3;
 
 /// The length of a snippet, and of its part before the first match.

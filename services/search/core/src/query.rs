@@ -32,8 +32,7 @@ pub struct Query {
 pub struct Phrase {
     /// At least one.
     pub words: Vec<String>,
-    /// Whether it also matches words that begin with it. Only a single word does: the completions of a longer phrase would
-    /// need a limit, and reaching that limit would reveal the words of other people.
+    /// Whether its last word also matches the words that begin with it.
     pub is_prefix: bool,
 }
 
@@ -123,7 +122,7 @@ impl Phrase {
     fn of(text: &str) -> Option<Self> {
         let split = Words::of(text);
         let words: Vec<_> = split.iter().map(|word| word.text.to_owned()).collect();
-        let is_prefix = words.last()?.len() >= PREFIX_BYTES_MIN && words.len() == 1 && split.is_open();
-        Some(Self { words, is_prefix })
+        let is_prefix = split.is_open() && words.iter().map(String::len).sum::<usize>() >= PREFIX_BYTES_MIN;
+        (!words.is_empty()).then_some(Self { words, is_prefix })
     }
 }

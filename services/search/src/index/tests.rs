@@ -101,7 +101,7 @@ fn hits_do_not_depend_on_the_words_of_other_channels() {
         let dir = tempfile::tempdir().expect("a directory");
         let mut batch = Batch::default();
         for (channel, text) in
-            [(1, "mark pinz".to_owned()), (2, (0..words).map(|n| format!("pin{n} ")).collect())]
+            [(1, "mark pinz".to_owned()), (2, (0..words).map(|n| format!("mark pin{n} ")).collect())]
         {
             let message =
                 Message { ts: ServerTs(1), sender: UserId::NIL, has_file: false, texts: vec![text] };
@@ -130,5 +130,5 @@ fn hits_do_not_depend_on_the_words_of_other_channels() {
             index.snapshot().find(wanted, [(ChannelId([1; 16]), Seq(0))]).expect("searched")
         })
     });
-    assert!(alone == crowded && alone[0].messages.len() == 1);
+    assert!(alone == crowded && alone.iter().all(|hits| hits.messages.len() == 1));
 }
