@@ -159,6 +159,8 @@ export interface ProfileChange {
   status?: string | null;
 }
 export interface Profiles {
+  complete?: boolean | null;
+  next?: string | null;
   users: Profile[];
 }
 export interface PushKey {
