@@ -21,7 +21,7 @@ pub(crate) struct Log<'a> {
     pub(crate) lines: Vec<Line<'a>>,
 }
 
-/// What the comments in front of a log say. Times are Unix milliseconds.
+/// The comments in front of a log. Times are Unix milliseconds.
 #[derive(Default)]
 pub(crate) struct Header<'a> {
     start_ms: Option<i64>,

@@ -82,7 +82,7 @@ impl Unfinished {
         Ok(Some(found))
     }
 
-    /// Empties `starts`, and adds the messages in which the lead stands at one of them to `found`.
+    /// Empties `starts`, and adds the messages in which the lead begins at one of them to `found`.
     fn confirm(
         &self,
         index: &InvertedIndexReader,
