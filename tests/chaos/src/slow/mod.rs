@@ -59,7 +59,7 @@ const FAULTS: [Fault; 3] = [
         inject: faults::hog_cpu,
         // In each of these, a message waits until a thread of the node wakes up. Which one takes longest depends on
         // whether the node keeps its shards.
-        stages: &["Link", "Router queue", "Local sync", "Quorum", "Gateway queue"],
+        stages: &["Decode", "Link", "Router queue", "Local sync", "Quorum", "Gateway queue"],
         cause: "The threads of node N wait",
     },
     Fault { name: "stopped", inject: faults::stop_process, stages: &["Link"], cause: "Node N is silent" },
