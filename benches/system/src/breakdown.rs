@@ -75,16 +75,11 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     let columns = [&FIGURES.map(|(name, _)| name)[..], &["stolen by the hypervisor"]].concat();
     println!("\n{}", markdown(&[&["messages/s"], &columns[..]].concat(), &rows));
     let mut tally = Tally::default();
-    let mut targets = serde_json::Map::new();
     for ((name, ..), is_met) in TARGETS.into_iter().zip(met) {
         println!("target: {name}: {}", if is_met { "met" } else { "missed" });
-        targets.insert(name.to_owned(), is_met.into());
         tally += Tally::one(is_met);
     }
-    results::write(
-        "breakdown",
-        json!({ "nodes": nodes, "columns": columns, "loads": figures, "met": targets }),
-    )?;
+    results::write("breakdown", json!({ "nodes": nodes, "columns": columns, "loads": figures }))?;
     Ok(tally)
 }
 

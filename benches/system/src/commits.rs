@@ -195,7 +195,7 @@ fn report(throng: &[Round], nats: &[Round], shape: &str, floors: &[String]) -> R
         }
         let write = |value: f64| if more { grouped(value) } else { format!("{value:.3}") };
         rows.push(vec![name.to_owned(), write(our), write(their), format!("{:.2}", our / their)]);
-        figures.push(json!({ "figure": name, "throng": ours, "nats": theirs, "met": is_met }));
+        figures.push(json!({ "figure": name, "throng": ours, "nats": theirs }));
     }
     println!("\n{}", markdown(&["median of the rounds", "Throng", "NATS JetStream", "ratio"], &rows));
     println!("NATS JetStream: {shape}, R3, sync_interval always");

@@ -70,7 +70,7 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     println!("\n{}", markdown(&[&format!("fault, 1 in {every}"), "planted", "found"], &rows));
     let is_met = verdicts.iter().all(|is_found| *is_found);
     println!("target: all found: {}", if is_met { "met" } else { "missed" });
-    results::write("faults", json!({ "every": every, "fault_planted_found": rows, "met": is_met }))?;
+    results::write("faults", json!({ "every": every, "fault_planted_found": rows }))?;
     Ok(Tally::one(is_met))
 }
 

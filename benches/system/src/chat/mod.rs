@@ -97,7 +97,9 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
         }
         let states = systems.iter().filter_map(|(name, home)| Some((*name, &home.as_ref()?.facts)));
         let setup = json!({ "users": users, "states": BTreeMap::from_iter(states) });
-        tally += all.report(load, setup, users >= USERS && rounds >= 3)?;
+        // Published results show only the present build.
+        let is_full = users >= USERS && rounds >= 3 && bench.options.given("--baseline").is_none();
+        tally += all.report(load, setup, is_full)?;
     }
     Ok(tally)
 }

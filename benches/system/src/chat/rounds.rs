@@ -72,18 +72,15 @@ impl Rounds {
         let state = number(&result, "/states/Throng/state_per_cache")?;
         println!("the state is {state:.1} times as large as the caches; the target is {STATE_PER_CACHE}");
         let mut tally = Tally::one(state >= STATE_PER_CACHE);
-        let mut ratios = Vec::new();
         for (_, figure, other, least, most) in TARGETS.into_iter().filter(|target| target.0 == load) {
             let Some((ours, theirs)) = of(figure, "Throng").zip(of(figure, other)) else { continue };
             let ratio = ours / theirs;
             let is_met = (least..=most).contains(&ratio);
             println!("{figure}: {ratio:.2} × {other}, {}", if is_met { "met" } else { "missed" });
-            ratios.push(json!({ "figure": figure, "against": other, "ratio": ratio, "met": is_met }));
             tally += Tally::one(is_met);
         }
         if self.curves.is_empty() {
             result["figures"] = json!(self.figures);
-            result["ratios"] = ratios.into();
         } else {
             result["curves"] = json!(self.curves);
             result["plot"] = self.plot();

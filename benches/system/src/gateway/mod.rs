@@ -146,10 +146,9 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
         };
         tally += Tally::one(shown.is_met == Some(true));
         lines.push([row.name, row.what, row.bar, &shown.figure, verdict].map(str::to_owned).to_vec());
-        results.push(json!({
-            "name": row.name, "what": row.what, "bar": row.bar, "figure": shown.figure, "verdict": verdict,
-            "details": shown.details,
-        }));
+        results.push(
+            json!({ "name": row.name, "what": row.what, "figure": shown.figure, "details": shown.details }),
+        );
     }
     println!("\n{}", markdown(&["Name", "Measurement", "Target", "Result", "Verdict"], &lines));
     if wanted.is_none() && !bench.is_quick {

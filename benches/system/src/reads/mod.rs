@@ -62,10 +62,9 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     let mut tally = Tally::default();
     for (case, seed) in CASES.into_iter().zip(1..) {
         let points = measure(&program, &stores, case, reads, seed)?;
-        let is_met = table::is_flat(&points);
-        tally += Tally::one(is_met);
+        tally += Tally::one(table::is_flat(&points));
         cases.push(json!({
-            "age": case.age, "limit": case.limit, "page_cache": case.page_cache, "is_met": is_met, "points": points,
+            "age": case.age, "limit": case.limit, "page_cache": case.page_cache, "points": points,
         }));
     }
     println!("\n{}", table::format(&cases));
