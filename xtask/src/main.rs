@@ -14,6 +14,7 @@ mod load;
 mod night;
 mod package;
 mod readme;
+mod results;
 mod runner;
 mod simulator;
 mod stress;
@@ -43,6 +44,7 @@ Use it:
   push-service    a local push service for tests; --fail-every N
   bindings        the SDK for Kotlin, Swift and Python, into target/bindings
   docs            the documentation as a site with search and references, into target/docs
+  results         the tables of docs/results.md, from benches/results
   package         archive, .deb, image, Helm chart and npm package, into target/package; --fast compresses less
 
 Check it:
@@ -108,6 +110,7 @@ fn main() -> ExitCode {
         "bindings" if rest == ["--check"] => bindings::check(),
         "bindings" => bindings::run(),
         "docs" => docs::run(),
+        "results" => results::run(),
         "spec" => checks::specification(),
         "fuzz" => fuzz::run(&rest),
         "night" => night::run(&rest),

@@ -1,7 +1,7 @@
 //! `./x readme`: runs the commands in README.md, the tour and the guides, and compares their output with the text.
 //!
 //! - A fenced block that starts with ` ```sh run ` is run to its end and must succeed.
-//! - ` ```sh serve ` runs in the background until all blocks of its page have run.
+//! - ` ```sh serve ` runs in the background until all blocks of its page, or series of pages, have run.
 //! - ` ```LANGUAGE file NAME ` is written to that file.
 //! - A ` ```text output ` block after one of these lists lines that must appear in this order. `…` matches any text.
 //!
@@ -36,23 +36,24 @@ const BLOCK_MAX: Duration = Duration::from_secs(1_800);
 const LEAVE_MAX: Duration = Duration::from_secs(10);
 
 /// Pages for users who have installed the program but do not have the repository. Their commands run in an empty
-/// directory, with the program in the path.
-const GUIDES: &[&str] = &[
-    "docs/use/first-client.md",
-    "docs/use/console.md",
-    "docs/use/http.md",
-    "docs/use/polling.md",
-    "docs/use/files.md",
-    OPERATIONS,
-    "docs/operate/settings.md",
-    "docs/use/tokens.md",
-    "docs/use/integrations.md",
-    "docs/use/backend.md",
-    "docs/operate/administration.md",
+/// directory, with the program in the path. A page of a series continues with the files and servers of the one before.
+const GUIDES: &[&[&str]] = &[
+    &["docs/use/first-client.md"],
+    &["docs/use/console.md"],
+    &["docs/use/http.md"],
+    &["docs/use/polling.md"],
+    &["docs/use/files.md"],
+    &[OPERATIONS, "docs/operate/backups.md"],
+    &["docs/operate/settings.md"],
+    &["docs/use/tokens.md"],
+    &["docs/use/integrations.md"],
+    &["docs/use/backend.md"],
+    &["docs/operate/administration.md"],
 ];
 
-/// The guide that asks its readers for the URLs of two empty PostgreSQL databases.
+/// The guides that ask their readers for the URLs of empty PostgreSQL databases.
 const OPERATIONS: &str = "docs/operate/operations.md";
+const GROWING: &str = "docs/operate/growing.md";
 
 /// Packages that the Python programs on these pages import. Apprise brings `requests`.
 const PACKAGES: &[&str] =
@@ -63,38 +64,40 @@ pub(crate) fn run(pages: &[String]) -> Result<Tally> {
     let is_asked_for = |name: &str| pages.is_empty() || pages.iter().any(|page| page == name);
     let mut sum = Tally::default();
     for name in ["README.md", "docs/tour.md"].into_iter().filter(|name| is_asked_for(name)) {
-        sum += page(name, Path::new("."), &[])?;
+        sum += page(name, Path::new("."), &[], &mut Vec::new())?;
     }
     let program = THRONG.build()?;
     let python = python::environment(PACKAGES)?;
     let folders = [program.parent(), python.parent()]
         .map(|folder| folder.unwrap_or(Path::new(".")).display().to_string());
     let path = format!("{}:{}", folders.join(":"), env::var("PATH").unwrap_or_default());
-    for guide in GUIDES.iter().filter(|guide| is_asked_for(guide)) {
+    for series in GUIDES.iter().filter(|series| series.iter().any(|guide| is_asked_for(guide))) {
         let place = Folder::new()?;
-        let postgres = (*guide == OPERATIONS).then(Postgres::start).transpose()?;
+        let postgres = [OPERATIONS, GROWING].contains(&series[0]).then(Postgres::start).transpose()?;
         let mut environment = vec![("PATH", path.clone()), ("THRONG_LIMITS__PER_PERSON", "true".to_owned())];
         if let Some(postgres) = &postgres {
             for name in ["THRONG_ACCOUNTS", "NEW_ACCOUNTS"] {
                 environment.push((name, postgres.database(name)?));
             }
         }
-        sum += page(guide, &place, &environment)?;
+        let mut servers = Vec::new();
+        for guide in *series {
+            sum += page(guide, &place, &environment, &mut servers)?;
+        }
     }
     Ok(sum.or_failed(true))
 }
 
-/// Runs the marked blocks of one page in `place`.
-fn page(name: &str, place: &Path, environment: &[(&str, String)]) -> Result<Tally> {
+/// Runs the marked blocks of one page in `place`, and adds the servers that they start to `servers`.
+fn page(name: &str, place: &Path, environment: &[(&str, String)], servers: &mut Vec<Group>) -> Result<Tally> {
     let text = file::read(name)?;
-    let mut servers = Vec::new();
     let mut sum = Tally::default();
     for block in blocks::parse(&text) {
         println!("--- {name}:{}\n{}", block.line, block.script.trim_end());
         let mut shell = Command::new("bash");
         shell.current_dir(place).envs(environment.iter().cloned());
         let mut tail = Tail::default();
-        let outcome = carry_out(&block, shell, &mut servers, &mut tail);
+        let outcome = carry_out(&block, shell, servers, &mut tail);
         if let Err(reason) = &outcome {
             let what = format!("{name}:{}: {reason:#}", block.line);
             println!("--- {what}");

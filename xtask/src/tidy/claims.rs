@@ -1,4 +1,4 @@
-//! Checks `docs/internals/requirements.md`: a capability that works, even partly, names tests, and these tests exist.
+//! Checks `tests/checklists/requirements.md`: a capability that works, even partly, names tests, and these tests exist.
 
 use std::fs;
 use std::path::Path;
@@ -8,12 +8,14 @@ use throng_rig::file;
 
 use super::Breaches;
 
-const PAGE: &str = "docs/internals/requirements.md";
+const PAGE: &str = "tests/checklists/requirements.md";
 
 /// Checks every row of the page.
 pub(crate) fn check(root: &Path) -> Result<Breaches> {
     let page = file::read(root.join(PAGE))?;
-    Ok(compare(&page, |file| fs::read_to_string(root.join("docs/internals").join(file)).unwrap_or_default()))
+    Ok(compare(&page, |file| {
+        fs::read_to_string(root.join("tests/checklists").join(file)).unwrap_or_default()
+    }))
 }
 
 fn compare(page: &str, read: impl Fn(&str) -> String) -> Breaches {

@@ -47,6 +47,7 @@ pub(crate) fn run() -> Result<Tally> {
         ("features", features::check(&metadata)?),
         ("rocksdb", rocksdb::check(root)?),
         ("claims", claims::check(root)?),
+        ("results", crate::results::check(root)?),
     ];
     let mut sum = Tally::default();
     for (rule, breaches) in &results {
