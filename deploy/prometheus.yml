@@ -1,4 +1,4 @@
-# An example configuration for Prometheus. README.md explains it.
+# An example configuration for Prometheus. docs/operate/monitoring.md explains it.
 global:
   scrape_interval: 15s
   # A node whose router loop hangs answers after 2 s.

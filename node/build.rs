@@ -1,4 +1,4 @@
-//! Links the C++ library and the unwinder statically, so that the program needs only glibc (docs/decisions/0112). The load
+//! Links the C++ library and the unwinder statically, so that the program needs only glibc (docs/decisions/0061). The load
 //! generator uses this script too.
 //!
 //! rustc asks for `-lstdc++` and `-lgcc_s` by name, so `-static-libstdc++` has no effect. Instead, the linker finds two scripts

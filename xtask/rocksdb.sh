@@ -8,7 +8,7 @@
 # The crate's build script compiles 342 files one by one, and each spends most of its time parsing the same headers.
 # This script includes the files, in the crate's order, into a few large translation units, so each unit parses the
 # headers once. Most of the remaining time is optimisation, which the script skips for code that a node does not run
-# under load (docs/decisions/0063). Defines follow the crate's build script for Linux; the bindings come from the crate.
+# under load (docs/decisions/0061). Defines follow the crate's build script for Linux; the bindings come from the crate.
 set -euo pipefail
 source "$(dirname "$0")/progress.sh"
 crate=$1 zstd=$2 out=$3 hot_units=3 cold_units=3

@@ -1,4 +1,4 @@
-//! The report of a run. docs/operate/load-reports.md documents the JSON fields. Fields may be added but not removed.
+//! The report of a run. docs/operate/load-reports.md has an overview of the JSON fields. Fields may be added but not removed.
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;

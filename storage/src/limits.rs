@@ -72,7 +72,7 @@ pub const FLUSH_BYTES: usize = 32 << 20;
 pub const FLUSH_DELAY: Duration = Duration::from_secs(3);
 
 /// How many times as long a large state waits under steady load. A merge rewrites a whole level, however small the new
-/// files are (decision 0020).
+/// files are (decision 0029).
 pub const FLUSH_DELAY_FACTOR: u32 = 10;
 
 /// How often RocksDB's pressure is checked while it is high and no batches are written.

@@ -1,4 +1,4 @@
-//! Follows a few messages beyond their ACK, for traces (decision 0108).
+//! Follows a few messages beyond their ACK, for traces (decision 0080).
 //!
 //! The choice depends only on the channel and the number, so all processes choose the same messages.
 

@@ -12,7 +12,7 @@ use crate::slo::Objective;
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Run the jobs that `spread` sends from another machine, one at a time (docs/operate/capacity.md).
+    /// Run the jobs that `spread` sends from another machine, one at a time (docs/operate/load-profiles.md).
     Agent(AgentArgs),
     /// Split a profile's sessions and rate among agents, and merge their histograms and checks.
     Spread(Box<SpreadArgs>),

@@ -1,4 +1,4 @@
-//! Load from several machines (docs/operate/capacity.md).
+//! Load from several machines (docs/operate/load-profiles.md).
 //!
 //! ```text
 //!   spread ── Order ──► agent ──► child: run profile ──► cluster

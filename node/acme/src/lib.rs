@@ -5,7 +5,7 @@
 //!       └───── challenge ─► any gateway ◄──┘ read once a second
 //! ```
 //!
-//! Each name has its own certificate, row and task ([decision 0113](../../../docs/decisions/0113-acme-through-the-database.md)).
+//! Each name has its own certificate, row and task ([decision 0086](../../../docs/decisions/0086-waiting-connections-have-no-buffers.md)).
 
 mod authority;
 pub mod limits;

@@ -105,7 +105,7 @@ impl Level {
     }
 }
 
-/// The verdict. `docs/operate/operations-page.md` has the rules.
+/// The verdict. `docs/operate/monitoring.md` has the rules.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Diagnosis {
     pub level: Level,

@@ -1,4 +1,4 @@
-//! `GET /settled`: whether the cluster has settled (docs/operate/settling.md).
+//! `GET /settled`: whether the cluster has settled (docs/operate/operations.md).
 
 use std::time::Duration;
 

@@ -187,7 +187,7 @@ impl LimitsSection {
 }
 
 /// Default write rate of flushes and compactions, bytes per second per gateway loop (one per core): three times the
-/// rate at which one core's share of 128-byte messages fills the state store (decision 0030).
+/// rate at which one core's share of 128-byte messages fills the state store (decision 0029).
 const BACKGROUND_BYTES_PER_LOOP: u64 = 40_000_000;
 
 /// Default share of one core for a compaction, in percent per gateway loop. Compactions take about 12 % of a saturated node's CPU

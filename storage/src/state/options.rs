@@ -125,7 +125,7 @@ pub(super) fn table(table: Table, cache: &Cache, config: &StateConfig) -> Option
     options.set_periodic_compaction_seconds(0);
     options.set_compression_type(DBCompressionType::None);
     if table == Table::Events {
-        // Level 1 without a dictionary (decision 0099). zstd ignores the window and the strategy, which are zlib's.
+        // Level 1 without a dictionary (decision 0029). zstd ignores the window and the strategy, which are zlib's.
         options.set_bottommost_compression_type(DBCompressionType::Zstd);
         options.set_bottommost_compression_options(-14, 1, 0, 0, true);
     }
@@ -147,7 +147,7 @@ pub(super) fn table(table: Table, cache: &Cache, config: &StateConfig) -> Option
 fn blocks(table: Table, cache: &Cache) -> BlockBasedOptions {
     let mut blocks = BlockBasedOptions::default();
     blocks.set_block_cache(cache);
-    // A page of history takes a block from each level that has rows of its channel, so blocks are small (decision 0069).
+    // A page of history takes a block from each level that has rows of its channel, so blocks are small (decision 0029).
     blocks.set_block_size(4 << 10);
     // 10 bits per key give 1 % false positives. Index and filter blocks count towards the cache, which bounds the
     // memory.

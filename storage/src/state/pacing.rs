@@ -27,7 +27,7 @@ pub(super) struct Urgency {
     pub(super) is_awaited: AtomicBool,
 }
 
-/// The largest state whose merges may pause. A purge may have to rewrite all of it in time (decision 0064).
+/// The largest state whose merges may pause. A purge may have to rewrite all of it in time (decision 0115).
 pub(super) fn paced_bytes_max(config: &StateConfig) -> u64 {
     let percent = config.merge_cpu_percent.map_or(100, NonZeroU32::get);
     (PURGE_BYTES_PER_SECOND / 100 * u64::from(percent)).saturating_mul(config.compact_after.as_secs())

@@ -125,7 +125,7 @@ pub fn status(ops: impl Display) -> Option<Status> {
     poll(ops, "/status")
 }
 
-/// Waits until the cluster of a node has settled (docs/operate/settling.md). The error says what is still pending.
+/// Waits until the cluster of a node has settled (docs/operate/operations.md). The error says what is still pending.
 pub fn settle(ops: SocketAddr) -> Result<()> {
     let begin = Instant::now();
     loop {

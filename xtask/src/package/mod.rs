@@ -1,4 +1,4 @@
-//! `./x package`: builds all packages into `target/package` (docs/operate/install.md, docs/decisions/0112).
+//! `./x package`: builds all packages into `target/package` (docs/operate/install.md, docs/decisions/0061).
 //!
 //! It needs the tools of a Debian system, but neither root nor a container engine. The same programs give the same bytes.
 

@@ -8,7 +8,7 @@ use throng_wire::Code;
 /// Why a transfer failed. A temporary failure is returned only after the last attempt.
 #[derive(Debug, thiserror::Error)]
 pub enum FileError {
-    /// The server has refused a request. `docs/use/files.md` lists the reasons. After status 401, call
+    /// The server has refused a request. Its `detail` gives the reason. After status 401, call
     /// [`Files::set_token`](super::Files::set_token) and continue the transfer.
     #[error("refused with status {status}: {detail}")]
     Refused {

@@ -1,5 +1,5 @@
 //! Summaries of the reactions in large channels (SPEC W-DIG-2,
-//! [decision 0101](../../../../docs/decisions/0101-gateways-summarise-reactions.md)).
+//! [decision 0059](../../../../docs/decisions/0059-large-channels-are-followed.md)).
 //!
 //! ```text
 //!   COUNTED, DELIVER ─► open digest ─ 100 ms have passed, it is full, or another event comes ─► DIGEST

@@ -12,7 +12,7 @@ const PRESENCE_COPIES_MAX: f64 = 100_000.0;
 const OPEN_BYTES_MAX: f64 = (32_u64 << 40) as f64;
 
 /// The share of table files that must stay in the cache. Indexes and filters are 0.2 %, and the lists of their partitions
-/// 4 % of that (decision 0069).
+/// 4 % of that (decision 0029).
 const INDEX_SHARE: f64 = 0.000_08;
 
 /// The defaults of `[scrub]`.

@@ -1,5 +1,5 @@
 //! The work that one message of a profile causes. The ratio of two of these carries measured costs over to another mix
-//! and another number of nodes (decision 0109).
+//! and another number of nodes (docs/operate/capacity.md).
 
 use crate::capacity::costs::Costs;
 use crate::profile::{Group, Profile};

@@ -1,4 +1,4 @@
-//! The operations page and its data. `docs/operate/operations-page.md` describes what it shows.
+//! The operations page and its data. `docs/operate/monitoring.md` describes what it shows.
 //!
 //! ```text
 //!  totals, notes ─► record ─┐                       ┌─ other nodes: GET /overview/node

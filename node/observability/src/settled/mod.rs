@@ -1,4 +1,4 @@
-//! `GET /settled`: whether the cluster has settled, and what is still pending (docs/operate/settling.md).
+//! `GET /settled`: whether the cluster has settled, and what is still pending (docs/operate/operations.md).
 //!
 //! ```text
 //!   GET /settled ─► three rounds, one after the other ─► in each, every member waits for its own part

@@ -1,5 +1,5 @@
 //! Purges: removing old segments of the log, because they contain the texts of deleted messages
-//! (docs/decisions/0064).
+//! (docs/decisions/0115).
 //!
 //! ```text
 //!   due ─► the log continues in a new segment ─► groups flush and truncate ─► the old files are removed

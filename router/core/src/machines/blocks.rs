@@ -1,5 +1,5 @@
 //! The copies of a block: in the direct channel, where sends are checked, and at the shard of the blocked user, where
-//! watch lists are checked ([decision 0056](../../../../docs/decisions/0056-blocks-belong-to-the-direct-channel.md)).
+//! watch lists are checked ([decision 0077](../../../../docs/decisions/0077-chats-need-consent.md)).
 
 use throng_storage_core::state::StateRead;
 use throng_wire::ids::{ChannelId, ShardId, Tenant, UserId};

@@ -1,4 +1,4 @@
-//! Retention: finding floors that are due to rise, and raising them at apply (decision 0016).
+//! Retention: finding floors that are due to rise, and raising them at apply (decision 0115).
 //!
 //! ```text
 //!   leader, periodically: scan channels, a few per turn ─► Retain{channel, floor} ─► log ─► every replica:

@@ -1,5 +1,5 @@
 //! How many members of a channel have it open, and how far they have read (SPEC §11, AUDIENCE;
-//! [decision 0107](../../../../docs/decisions/0107-audiences-are-estimated.md)).
+//! [decision 0059](../../../../docs/decisions/0059-large-channels-are-followed.md)).
 //!
 //! ```text
 //!   READ ─► user's shard ─► channel's shard: sample ── summary, every 5 s ──► gateways ─► AUDIENCE, if it is news

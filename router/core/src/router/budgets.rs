@@ -2,7 +2,7 @@
 //!
 //! Every request passes through the router that leads its shard, whichever gateway, transport or device it came from.
 //! The balances are soft state of that node, whose loops tell each other what they have charged
-//! ([decision 0073](../../../../docs/decisions/0073-routers-count-budgets.md)).
+//! ([decision 0120](../../../../docs/decisions/0120-limits-belong-to-people.md)).
 //!
 //! A request passes while anything is left, and may overdraw the budget. If it had to fit, the short messages behind a
 //! long one would use up what the long one is waiting for.

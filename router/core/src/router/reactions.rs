@@ -1,5 +1,5 @@
 //! Reactions in a large channel enter the log together, so that one digest covers them whatever else is sent
-//! ([decision 0106](../../../../docs/decisions/0106-reactions-wait-for-each-other.md)).
+//! ([decision 0059](../../../../docs/decisions/0059-large-channels-are-followed.md)).
 //!
 //! ```text
 //!   arrive   r r M r r r M r │ r M r r │

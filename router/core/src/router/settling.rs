@@ -1,4 +1,4 @@
-//! Whether the groups of this loop have settled (docs/operate/settling.md).
+//! Whether the groups of this loop have settled (docs/operate/operations.md).
 //!
 //! ```text
 //!   first stage    replicas and leaders are where they belong, and the logs of the first check are applied everywhere

@@ -1,5 +1,5 @@
 //! The rows of an inbox, of which only some need to be in memory
-//! ([decision 0093](../../../../docs/decisions/0093-an-inbox-is-loaded-row-by-row.md)).
+//! ([decision 0095](../../../../docs/decisions/0095-the-loop-reads-from-the-cache.md)).
 
 use std::collections::{BTreeMap, BTreeSet};
 

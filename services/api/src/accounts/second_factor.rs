@@ -1,4 +1,4 @@
-//! One-time codes from an authenticator app (TOTP, RFC 6238), and recovery codes (decision 0121).
+//! One-time codes from an authenticator app (TOTP, RFC 6238), and recovery codes (decision 0070).
 //!
 //! A login has no state between its steps. The client repeats its request with what the refusal has asked for.
 

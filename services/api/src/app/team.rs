@@ -1,4 +1,4 @@
-//! Colleagues and default groups (decision 0141).
+//! Colleagues and default groups (decision 0011).
 
 use futures_util::future::join_all;
 use throng_api_core::Bearer;

@@ -1,4 +1,4 @@
-//! Callers that are programs: bots with their keys, and backends with service tokens (decision 0111). Their requests are
+//! Callers that are programs: bots with their keys, and backends with service tokens (decision 0092). Their requests are
 //! checked here, and then reach the same handlers as those of people.
 //!
 //! ```text

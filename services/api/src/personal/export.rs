@@ -207,7 +207,7 @@ impl Archive {
                     .into();
             for (name, list) in [("contacts", PeopleList::Contacts), ("blocked", PeopleList::Blocked)] {
                 let users = self.person.ask(People { list }).await?.users;
-                // Anyone can list any id, so the profile of a backend's user must not follow from it (decision 0143).
+                // Anyone can list any id, so the profile of a backend's user must not follow from it (decision 0011).
                 let accounts =
                     if tenant == ACCOUNTS_TENANT { store.people(&users).await? } else { Vec::new() };
                 let described = |user: &UserId| match accounts.iter().find(|account| account.user == *user) {

@@ -1,5 +1,5 @@
 //! Requests that wait: long polls, server-sent events, and the poll transport of SPEC §18
-//! ([decision 0085](../../../../docs/decisions/0085-a-poll-is-a-short-session.md)).
+//! ([decision 0087](../../../../docs/decisions/0087-transports-race.md)).
 
 pub(crate) mod events;
 pub(crate) mod transport;

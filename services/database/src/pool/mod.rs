@@ -1,4 +1,4 @@
-//! The connections of a process to its database (docs/decisions/0074).
+//! The connections of a process to its database (docs/decisions/0086).
 //!
 //! Every statement runs in a transaction, so it works behind PgBouncer in any mode. The BEGIN also tests the connection:
 //! one that is broken, or leads to a former primary, is replaced before the statement is sent.

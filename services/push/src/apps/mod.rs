@@ -1,4 +1,4 @@
-//! The operator's apps, which APNs and FCM reach over HTTP/2 (decision 0114). Each has one token in a process, and one
+//! The operator's apps, which APNs and FCM reach over HTTP/2 (decision 0055). Each has one token in a process, and one
 //! connection in a service.
 
 mod app;

@@ -1,4 +1,4 @@
-//! Is it bad, at which stage, on which node? A pure function of the nodes' reports. `docs/operate/operations-page.md` explains
+//! Is it bad, at which stage, on which node? A pure function of the nodes' reports. `docs/operate/monitoring.md` explains
 //! the rules.
 
 mod alerts;

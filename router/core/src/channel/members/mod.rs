@@ -1,5 +1,5 @@
 //! Present and former members of a channel, read one at a time or in pages
-//! ([decision 0100](../../../../../docs/decisions/0100-members-are-rows.md)).
+//! ([decision 0059](../../../../../docs/decisions/0059-large-channels-are-followed.md)).
 //!
 //! ```text
 //!   head row     counts: ever, present, invited, owners, programs, present by shard

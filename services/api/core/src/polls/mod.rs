@@ -1,4 +1,4 @@
-//! Polls (SPEC §18, [decision 0085](../../../../../docs/decisions/0085-a-poll-is-a-short-session.md)).
+//! Polls (SPEC §18, [decision 0087](../../../../../docs/decisions/0087-transports-race.md)).
 //!
 //! ```text
 //!   gateway loop ── frames ──► Mirror: what the session knows now

@@ -1,4 +1,4 @@
-//! Webhooks (decision 0111). An incoming one is a member of its channel. Outgoing ones work in two steps, so that no receiver
+//! Webhooks (decision 0092). An incoming one is a member of its channel. Outgoing ones work in two steps, so that no receiver
 //! holds up the feed:
 //!
 //! ```text
