@@ -42,6 +42,7 @@ mod shared;
 mod shown;
 mod standing;
 mod threads;
+mod unsent_replies;
 mod verify;
 
 use bytes::Bytes;

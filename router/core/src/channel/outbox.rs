@@ -14,9 +14,10 @@ use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::frame::Mark;
 use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId};
-use throng_wire::limits::{MENTIONS_OF_ALL_MAX, RETRACTIONS_MAX, THREAD_REPLIES_WEIGHT_MAX};
+use throng_wire::limits::{MENTIONS_OF_ALL_MAX, RETRACTIONS_MAX};
 use throng_wire::peer::{Decision, Retraction, ThreadReply};
 
+use super::unsent_replies::UnsentReplies;
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::entry::{Field, read_list};
 use crate::fatal::Fatal;
@@ -39,8 +40,8 @@ pub(crate) struct Row {
     pub(crate) mentions: Vec<MentionOfAll>,
     /// Unsent ends of mentions. Invariant: at most [`RETRACTIONS_MAX`].
     pub(crate) retractions: Vec<Retraction>,
-    /// Unsent replies in threads with followers. Invariant: they weigh at most [`THREAD_REPLIES_WEIGHT_MAX`].
-    pub(crate) replies: Vec<ThreadReply>,
+    /// Unsent replies in threads with followers.
+    pub(crate) replies: UnsentReplies,
 }
 
 /// Unsent events that change only one member's inbox row.
@@ -159,12 +160,7 @@ impl Outbox {
 
     /// Records a reply for the followers of its thread.
     pub(crate) fn mark_reply(&mut self, dest: ShardId, channel: ChannelId, reply: ThreadReply) {
-        let replies = &mut self.change(dest, channel).replies;
-        replies.push(reply);
-        let mut weight: usize = replies.iter().map(ThreadReply::weight).sum();
-        while weight > THREAD_REPLIES_WEIGHT_MAX {
-            weight -= replies.remove(0).weight();
-        }
+        self.change(dest, channel).replies.push(reply);
     }
 
     fn personal(&mut self, dest: ShardId, channel: ChannelId, member: MemberNo) -> &mut Personal {
@@ -189,7 +185,7 @@ impl Outbox {
         });
         row.mentions.retain(|(seq, _)| *seq > stored);
         row.retractions.retain(|retraction| retraction.by > stored);
-        row.replies.retain(|one| one.reply.seq > stored);
+        row.replies.forget_through(stored);
         let next = Seq(stored.0.saturating_add(1));
         row.all_from = match last {
             Some(head) => row.all_from.map(|from| from.max(next)).filter(|&from| from <= head),
@@ -394,7 +390,7 @@ impl Row {
         }
         let mentions = read_list(reader, MENTIONS_OF_ALL_MAX, "outbox.mentions")?;
         let retractions = read_list(reader, RETRACTIONS_MAX, "outbox.retractions")?;
-        let replies = read_list(reader, THREAD_REPLIES_WEIGHT_MAX, "outbox.replies")?;
+        let replies = Field::read(reader, "outbox.replies")?;
         Ok(Self { all_from, members, mentions, retractions, replies })
     }
 }

@@ -156,7 +156,7 @@ impl<S: StateRead> Machines<S> {
             senders: self.senders((channel, disk), &rows, &unsent.retractions)?,
             silent: silent(channel, unsent),
             retractions: unsent.retractions.clone(),
-            replies: unsent.replies.clone(),
+            replies: unsent.replies.to_vec(),
         };
         if let Some(row) = rows.first_mut().filter(|_| shared != Shared::default()) {
             let Shared { mentions, senders, silent, retractions, replies } = &shared;

@@ -5,7 +5,7 @@ use throng_router_core::entry::{Command, HISTORY_VERSION, InboxUpdate, MarkThrea
 use throng_router_core::limits::THREAD_FOLLOWERS_MAX;
 use throng_wire::frame::{ChannelClass, Mark, Selection};
 use throng_wire::ids::*;
-use throng_wire::limits::THREADS_MAX;
+use throng_wire::limits::{THREAD_REPLIES_WEIGHT_MAX, THREADS_MAX};
 use throng_wire::link::PeopleList;
 use throng_wire::{Attributes, Content};
 
@@ -191,4 +191,21 @@ fn a_reply_and_a_page_of_a_thread_read_the_same_rows_in_a_thread_of_any_length()
         replica.disk.2.get() - before
     };
     assert_eq!(rows_read(500), rows_read(50));
+}
+
+/// SPEC W-THR-5.
+#[test]
+fn an_outbox_keeps_the_newest_replies_of_a_burst_and_has_room_again_afterwards() {
+    let most = THREAD_REPLIES_WEIGHT_MAX as u64 / 3;
+    let mut replica = Replica::new();
+    let chat = channel(1);
+    replica.apply(&[group(1, &[1, 2]), send(chat, user(1), 1, "x")]);
+    for burst in [1..=most + 9, most + 10..=2 * most + 9] {
+        burst.clone().for_each(|id| assert!(is_new(&replica.one(reply(chat, 2, id, 3, None)))));
+        let (rows, _) =
+            replica.machines.unsent(SHARD, SHARD).expect("a readable disk").expect("the rows have moved");
+        let numbers = rows[0].shared.iter().flat_map(|shared| &shared.replies).map(|one| one.reply.messages);
+        assert!(numbers.eq(burst.end() - most + 1..=*burst.end()));
+        deliver(&mut replica);
+    }
 }
