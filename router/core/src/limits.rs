@@ -507,6 +507,9 @@ pub const CHARGES_MAX: usize = 1_024;
 /// Events that a page has read stay in memory if they are among this many newest of their channel.
 pub const KEPT_PAGE_EVENTS: usize = 64;
 
+/// Events that a page of messages reads at a time, so that a screen of 50 is one step: 4 MiB if all have the largest default body.
+pub const HISTORY_STEP_ROWS: usize = 64;
+
 /// Omitted events that a page of messages reads and drops, because they were stored before runs were recorded. That takes a few
 /// milliseconds of a loop, and three pages pass 10,000 reactions.
 pub const HISTORY_FILTERED_MAX: usize = 4_096;

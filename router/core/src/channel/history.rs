@@ -12,11 +12,11 @@ use throng_storage_core::state::StateRead;
 use throng_wire::frame::{History, HistoryPage};
 use throng_wire::ids::{MemberNo, Seq};
 
-use super::page::{SCAN_ROWS, Visible};
+use super::page::Visible;
 use super::shown::Shown;
 use super::{Channel, Disk, Page, PageLimits, StoredEvent};
 use crate::fatal::Fatal;
-use crate::limits::{HISTORY_FILTER_ROWS, HISTORY_FILTERED_BYTES, HISTORY_FILTERED_MAX};
+use crate::limits::{HISTORY_FILTER_ROWS, HISTORY_FILTERED_BYTES, HISTORY_FILTERED_MAX, HISTORY_STEP_ROWS};
 use crate::state::keys::Replica;
 use crate::state::read_all;
 
@@ -81,7 +81,7 @@ impl<S: StateRead> Collector<'_, S> {
     fn wanted(&self) -> usize {
         match self.page.room() {
             0 => 0,
-            room if self.filtered == 0 => room.min(SCAN_ROWS),
+            room if self.filtered == 0 => room.min(HISTORY_STEP_ROWS),
             _ => HISTORY_FILTERED_MAX.saturating_sub(self.filtered).min(HISTORY_FILTER_ROWS),
         }
     }
@@ -92,7 +92,7 @@ impl<S: StateRead> Collector<'_, S> {
             self.filtered += 1 + omitted.event.content_len() / HISTORY_FILTERED_BYTES;
         }
         while !events.is_empty() && self.page.room() > 0 {
-            let count = events.len().min(self.page.room()).min(SCAN_ROWS);
+            let count = events.len().min(self.page.room()).min(HISTORY_STEP_ROWS);
             let part = if self.is_forward { 0..count } else { events.len() - count..events.len() };
             // Changes can only be read in rising order.
             self.shown.restart(events[part.end - 1].event.seq.next());

@@ -25,7 +25,7 @@ const PAGE_HEADER: usize = 64;
 const EVENT_HEADER: usize = 8 + 1 + 8 + 8 + 1 + 16 + 4 + 8;
 
 /// Event rows read at a time.
-pub(super) const SCAN_ROWS: usize = 32;
+const SCAN_ROWS: usize = 32;
 
 /// The limits of one page.
 #[derive(Clone, Copy, Debug)]

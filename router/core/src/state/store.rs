@@ -47,6 +47,12 @@ fn may_keep(table: Table, key: &[u8]) -> bool {
     }
 }
 
+/// Whether a row says what has changed in a channel's messages. Its changes stay in memory as those of [`may_keep`] do, and no
+/// object keeps the row itself. Everyone who opens a busy chat scans the same ones, and a gateway cannot share that page.
+fn is_of_changes(table: Table, key: &[u8]) -> bool {
+    table == Table::Objects && matches!(keys::tag_of(key), Some(tag::CHANGED | tag::LISTED))
+}
+
 impl<S> Store<S> {
     pub(crate) fn new(state: S) -> Self {
         let (misses, kept, probes) = Default::default();
@@ -56,7 +62,7 @@ impl<S> Store<S> {
     /// Keeps the result of a read that began after the last call of [`Self::forget_reads`].
     pub(crate) fn keep(&self, loaded: Loaded) {
         let (Miss::Get(table, key) | Miss::Scan(table, key, ..)) = &loaded.miss;
-        if !may_keep(*table, key) {
+        if !may_keep(*table, key) && !is_of_changes(*table, key) {
             return;
         }
         let mut kept = self.kept.borrow_mut();
@@ -137,7 +143,13 @@ impl<S: StateRead> StateRead for Store<S> {
             return self.state.scan(table, from, to, limit);
         }
         let copy = Bytes::copy_from_slice;
+        let miss = || Miss::Scan(table, copy(from), copy(to), limit);
         let rows = self.probe(table, from, || self.state.scan_cached(table, from, to, limit));
-        rows.unwrap_or_else(|| self.fail(Miss::Scan(table, copy(from), copy(to), limit)))
+        if let Some(Ok(rows)) = &rows
+            && is_of_changes(table, from)
+        {
+            self.keep(Loaded { miss: miss(), rows: Some(rows.clone()) });
+        }
+        rows.unwrap_or_else(|| self.fail(miss()))
     }
 }

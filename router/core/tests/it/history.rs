@@ -306,3 +306,26 @@ fn any_replica_answers_unless_it_lacks_the_event_or_the_epoch() {
     let reset = ResetChannel { channel: channel(1), epoch: EPOCH, floor: Seq(1), head: Seq(2) };
     assert_eq!(world.call(user(2), History { epoch: Epoch(EPOCH.0 + 1), ..newest }.into()), Ok(reset.into()));
 }
+
+#[test]
+fn readers_of_one_page_share_the_scans_of_its_changes_until_a_batch_is_written() {
+    let mut world = World::new(1, 1);
+    world.group(channel(1), &[1, 2]);
+    let [first, second] = [1, 2].map(|id| world.publish(channel(1), user(1), id, "hello").expect("stored"));
+    let read = |world: &mut World| {
+        let before = world.node(1).disk.2.get();
+        let answer = world.call(user(2), request(channel(1), second, 1, false).into());
+        let Ok(Answer::HistoryPage(mut page)) = answer else { panic!("{answer:?}") };
+        (page.events.remove(0).body, world.node(1).disk.2.get() - before)
+    };
+    for (id, text) in [(3, "hello!"), (5, "hello again")] {
+        world.call(user(1), publish_content(channel(1), id, edit(first, text))).expect("stored");
+        world.pass_ms(60_000);
+        // The next batch of the channel takes the flushed changes out of memory.
+        world.publish(channel(1), user(1), id + 1, "later").expect("stored");
+        world.pass_ms(3_000);
+        let (body, rows) = read(&mut world);
+        assert!(body == text && rows > 0, "{body:?} from {rows} rows");
+        assert_eq!(read(&mut world), (body, 0));
+    }
+}
