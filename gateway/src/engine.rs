@@ -315,6 +315,7 @@ impl Engine {
         LoopStats::set(&stats.connects, counters.connects + counters.refused);
         LoopStats::set(&stats.is_full, self.machine.is_full().into());
         LoopStats::set(&stats.is_cut_off, self.machine.is_cut_off().into());
+        LoopStats::set(&stats.reaches_leader, self.machine.reaches_leader().into());
         LoopStats::set(&stats.unreached_leader, self.machine.unreached_leader().map_or(0, |node| node.0));
         LoopStats::set(&stats.missed_leader, self.machine.missed_leader().map_or(0, |node| node.0));
         LoopStats::set(&stats.authenticated, counters.authenticated);

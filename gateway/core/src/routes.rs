@@ -61,6 +61,13 @@ impl Routes {
             && self.shards.iter().all(|route| route.leader.is_none() || route.leader != home)
     }
 
+    /// Whether there is a link to the leader of at least one shard. A node that has restarted does not take back what its
+    /// last process led, so a leader counts only while a linked node still names it.
+    pub(crate) fn reaches_leader(&self) -> bool {
+        let is_linked = |route: &Route| route.leader.is_some_and(|leader| self.is_up(leader));
+        self.shards.iter().any(|route| is_linked(route) && !route.witnesses.is_empty())
+    }
+
     /// Handles a report about a shard from node `from`; returns whether anything changed. The leader with the newest
     /// term wins, and only the leader itself can report that it has stepped down. A newer term without a leader proves
     /// nothing: a replica that was removed may keep starting elections forever.
@@ -197,6 +204,21 @@ mod tests {
         assert_eq!(routes.missed(), Some(B));
         routes.link_down(A);
         assert_eq!(routes.missed(), None);
+    }
+
+    #[test]
+    fn a_leader_that_has_restarted_is_not_reached_until_it_leads_again() {
+        let mut routes = Routes::new(4);
+        routes.link_up(A);
+        assert!(!routes.reaches_leader());
+        routes.learn(A, SHARD, Some(A), 5);
+        assert!(routes.reaches_leader());
+        routes.link_down(A);
+        routes.link_up(A);
+        routes.learn(A, SHARD, None, 0);
+        assert!(!routes.reaches_leader());
+        routes.learn(A, SHARD, Some(A), 6);
+        assert!(routes.reaches_leader());
     }
 
     #[test]

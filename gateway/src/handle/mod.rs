@@ -124,6 +124,8 @@ pub struct LoopStats {
     pub is_full: AtomicU64,
     /// 1 while the loop reaches neither another node nor the leader of any shard.
     pub is_cut_off: AtomicU64,
+    /// 1 while the loop has a link to the leader of at least one shard.
+    pub reaches_leader: AtomicU64,
     /// A node that leads a shard, but that the loop cannot reach; 0 if there is no such node.
     pub unreached_leader: AtomicU64,
     /// The same, but only if another node that the loop reaches still follows that leader.

@@ -132,6 +132,8 @@ pub struct DrainState {
     pub is_cut_off: bool,
     /// A leader that the node has not reached for some seconds, although other nodes follow it.
     pub missed_leader: Option<u64>,
+    /// Whether its gateway reaches the leader of some shard, or did a moment ago. `None` without a gateway.
+    pub reaches_leader: Option<bool>,
     /// The default destinations for clients.
     pub endpoints: Vec<String>,
 }

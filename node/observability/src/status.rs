@@ -153,6 +153,7 @@ impl Sources {
             is_draining: drain.is_draining,
             is_cut_off: drain.is_cut_off,
             missed_leader: drain.missed_leader,
+            reaches_leader: drain.reaches_leader,
             drain_endpoints: drain.endpoints,
             gateways: self.program.gateways(),
             voters,

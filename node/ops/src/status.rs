@@ -62,6 +62,10 @@ pub struct Status {
     /// A leader that the gateway cannot reach, although other nodes follow it.
     #[serde(default)]
     pub missed_leader: Option<u64>,
+    /// Whether the gateway reaches the leader of some shard, or did a moment ago. `None` without a gateway, and from a node
+    /// of version 0.1.
+    #[serde(default)]
+    pub reaches_leader: Option<bool>,
     /// Default destinations of a drain.
     #[serde(default)]
     pub drain_endpoints: Vec<String>,
@@ -382,9 +386,17 @@ impl Status {
     /// or the other chats and the app would fail too.
     pub fn is_partly_ready(&self) -> bool {
         let Some(router) = self.router.as_ref().filter(|router| router.unavailable > 0) else { return false };
-        let reaches_other_shards = router.replicas < router.shards && !router.links_up.is_empty();
         let is_own_fault = self.is_draining || self.is_cut_off || self.missed_leader.is_some();
-        !is_own_fault && (router.unavailable < router.replicas || reaches_other_shards)
+        !is_own_fault && self.serves_any_shard(router)
+    }
+
+    /// Whether requests for at least one shard reach a leader. That takes no replica here, so a node that is still
+    /// receiving its data serves its clients through the others.
+    fn serves_any_shard(&self, router: &RouterView) -> bool {
+        // Without a gateway, a node does not learn who leads the shards that it lacks.
+        let may_reach_others =
+            router.replicas < router.shards && router.metadata_applied > 0 && !router.links_up.is_empty();
+        router.unavailable < router.replicas || self.reaches_leader.unwrap_or(may_reach_others)
     }
 
     /// Returns why requests for some shards fail. A change of leader does not count, or load balancers would remove
@@ -393,7 +405,9 @@ impl Status {
         match (self.missed_leader, &self.router) {
             (Some(node), _) => Some(format!("cannot reach node {node}, which leads some shards")),
             (None, Some(router)) if router.unavailable > 0 => Some("some shards have no leader".into()),
-            (None, _) => self.is_cut_off.then(|| "cut off from all other nodes".into()),
+            (None, _) if self.is_cut_off => Some("cut off from all other nodes".into()),
+            (None, Some(router)) if !self.serves_any_shard(router) => Some("reaches no leader".into()),
+            (None, _) => None,
         }
     }
 }

@@ -255,6 +255,11 @@ impl Gateway {
         self.routes.reaches_only(self.config.home)
     }
 
+    /// Returns whether this gateway has a link to the leader of at least one shard.
+    pub fn reaches_leader(&self) -> bool {
+        self.routes.reaches_leader()
+    }
+
     fn send(&mut self, pending: Pending) {
         let Requester { tenant, user, device, reach } = pending.from;
         let node = pending.node;

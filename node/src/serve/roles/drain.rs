@@ -36,6 +36,9 @@ const CUT_OFF_MAX: Duration = Duration::from_secs(20);
 /// A node that cannot reach a living leader for this long is not ready. The followers of a dead leader give it up sooner.
 pub(crate) const MISSED_MAX: Duration = Duration::from_secs(5);
 
+/// A node that reaches no leader at all for this long is not ready. An election takes less.
+const LEADERLESS_MAX: Duration = Duration::from_secs(2);
+
 /// Pause between two checks of whether the node is cut off.
 const CUT_OFF_EVERY: Duration = Duration::from_millis(200);
 
@@ -54,6 +57,8 @@ pub(crate) struct Drainer {
     is_cut_off: AtomicBool,
     /// A leader that this node has not reached for [`MISSED_MAX`], and that seems to be alive, or 0.
     missed_leader: AtomicU64,
+    /// Whether a loop has reached a leader within [`LEADERLESS_MAX`].
+    had_leader: AtomicBool,
     /// Held while commands are sent to the loops, so that all loops receive them in the same order.
     sending: tokio::sync::Mutex<()>,
     /// When the drain will be complete.
@@ -62,7 +67,7 @@ pub(crate) struct Drainer {
 
 impl Drainer {
     pub(crate) fn new(loops: Vec<GatewayHandle>, settings: DrainSettings, data_dir: &Path) -> Self {
-        let [is_draining, is_stopping, is_cut_off] = [false; 3].map(AtomicBool::new);
+        let [is_draining, is_stopping, is_cut_off, had_leader] = [false; 4].map(AtomicBool::new);
         let sending = tokio::sync::Mutex::new(());
         let missed_leader = AtomicU64::new(0);
         let ends = Mutex::new(None);
@@ -75,6 +80,7 @@ impl Drainer {
             is_stopping,
             is_cut_off,
             missed_leader,
+            had_leader,
             sending,
             ends,
         }
@@ -100,10 +106,13 @@ impl Drainer {
         let is_alone = |handle: &GatewayHandle| handle.stats().is_cut_off.load(Ordering::Relaxed) == 1;
         let mut linked = Instant::now();
         let mut complete = Instant::now();
+        let mut led: Option<Instant> = None;
         loop {
             tokio::time::sleep(CUT_OFF_EVERY).await;
             let is_alone = self.loops.iter().all(is_alone);
             self.follow_leaders(&mut complete, is_alone);
+            led = self.reaches_leader().then(Instant::now).or(led);
+            self.had_leader.store(led.is_some_and(|at| at.elapsed() < LEADERLESS_MAX), Ordering::Relaxed);
             if let Some(http) = http.as_ref().filter(|_| is_alone && linked.elapsed() > MISSED_MAX) {
                 http.end_polls();
             }
@@ -139,12 +148,17 @@ impl Drainer {
         }
     }
 
+    fn reaches_leader(&self) -> bool {
+        self.loops.iter().any(|handle| handle.stats().reaches_leader.load(Ordering::Relaxed) == 1)
+    }
+
     pub(crate) fn state(&self) -> DrainState {
         DrainState {
             is_draining: self.is_draining(),
             is_stopping: self.is_stopping.load(Ordering::Relaxed),
             is_cut_off: self.is_cut_off.load(Ordering::Relaxed),
             missed_leader: Some(self.missed_leader.load(Ordering::Relaxed)).filter(|node| *node != 0),
+            reaches_leader: Some(self.reaches_leader() || self.had_leader.load(Ordering::Relaxed)),
             endpoints: self.settings.plan.endpoints.clone(),
         }
     }
