@@ -9,12 +9,13 @@ use axum::response::{IntoResponse, Response};
 use serde::Serialize;
 use throng_ops::members::{COMMAND_TIMEOUT, ClusterView, NodeView};
 use throng_ops::status::{
-    BlockCacheView, Build, CertificateView, ClockView, LogView, PushView, RouterView, Status,
+    BUSY_DISK, BlockCacheView, Build, CertificateView, ClockView, GroupView, LogView, PushView, RouterView,
+    Status,
 };
 use throng_ops::store_view::StoreView;
 use throng_push::{Counters, Figures};
-use throng_router::{RouterHandle, RouterInput, RouterStatus};
-use throng_router_core::meta::{NodeRow, NodeState};
+use throng_router::{RouterHandle, RouterInput, RouterStatus, ShardStatus};
+use throng_router_core::meta::{Meta, NodeRow, NodeState};
 use throng_router_core::{Budgets, Pressure};
 use throng_runtime::tls::CertificateLife;
 use throng_runtime::{unix_millis, wall_clock};
@@ -93,10 +94,15 @@ pub fn router_status(router: &RouterHandle) -> Option<RouterStatus> {
 }
 
 /// Queries the metadata from the router loop. Returns `None` if it does not answer or has none.
-pub fn cluster_view(router: &RouterHandle) -> Option<ClusterView> {
+pub fn metadata(router: &RouterHandle) -> Option<Meta> {
     let (reply, answer) = crossbeam_channel::bounded(1);
     router.first().try_send(RouterInput::Metadata(reply)).ok()?;
-    let meta = answer.recv_timeout(COMMAND_TIMEOUT).ok()??;
+    answer.recv_timeout(COMMAND_TIMEOUT).ok()?
+}
+
+/// Returns the [`metadata`] as `/cluster` shows it.
+pub fn cluster_view(router: &RouterHandle) -> Option<ClusterView> {
+    let meta = metadata(router)?;
     let node = |row: &NodeRow| NodeView {
         node: row.id.0,
         state: match row.state {

@@ -44,7 +44,7 @@ pub enum Change {
     },
     /// Spreads all shards over the active nodes.
     Balance {
-        /// New number of replicas per shard. 0 = unchanged.
+        /// New number of replicas per shard. 0 = unchanged, or three if the cluster has had too few nodes for that.
         replicas: u8,
     },
     /// Halves all Raft groups until there are enough, or one for each shard.
@@ -103,9 +103,14 @@ impl ClusterView {
         self.nodes.iter().filter(|row| row.state == "gone").map(|row| row.node)
     }
 
+    /// Returns the minimum number of replicas that the map assigns to a shard.
+    pub fn replicas(&self) -> usize {
+        self.map.iter().map(Vec::len).min().unwrap_or(0)
+    }
+
     /// Returns the minimum number of replicas per shard now, and after these nodes have left.
     pub fn replicas_without(&self, nodes: &[u64]) -> (usize, usize) {
-        let wanted = self.map.iter().map(Vec::len).min().unwrap_or(0);
+        let wanted = self.replicas();
         let others =
             self.nodes.iter().filter(|row| row.state == "active" && !nodes.contains(&row.node)).count();
         (wanted, wanted.min(others))

@@ -293,7 +293,8 @@ pub(crate) struct ClusterMoveArgs {
 /// Arguments of `throng cluster balance`.
 #[derive(Clone, Debug, Args)]
 pub(crate) struct ClusterBalanceArgs {
-    /// New number of replicas per shard, limited by the number of nodes. Unchanged by default.
+    /// New number of replicas per shard, limited by the number of nodes. By default it is unchanged, or three if the
+    /// cluster grows from one or two nodes.
     #[arg(long, value_parser = clap::value_parser!(u8).range(1..=7))]
     pub(crate) replicas: Option<u8>,
     /// The node to send the request to.

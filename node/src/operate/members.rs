@@ -172,7 +172,7 @@ pub(crate) fn leave(args: &ClusterLeaveArgs) -> Result<(), Failure> {
     nodes.iter().try_for_each(|&node| say(&operator, ops, &Change::Gone { node }))?;
     nodes.iter().try_for_each(|&node| await_removal(ops, node))?;
     settle::after_change(ops, &args.wait)?;
-    outln!("every shard has {after} replicas");
+    report_replicas(ops)?;
     for node in nodes {
         outln!("node {node} is no longer a member; its process can be stopped and its data removed");
     }
@@ -246,12 +246,17 @@ fn await_removal(ops: SocketAddr, node: u64) -> Result<(), Failure> {
 }
 
 /// Explains the risk of having only one or two replicas of each shard.
-fn warning(nodes: &[u64], before: usize, after: usize) -> String {
-    let nodes = Vec::from_iter(nodes.iter().map(|node| format!("node {node}"))).join(" and ");
-    let risk = match after {
+fn risk(replicas: usize) -> &'static str {
+    match replicas {
         1 => "the failure of one disk loses messages for good",
         _ => "the failure of one node stops its shards",
-    };
+    }
+}
+
+/// Explains what the departure of these nodes costs.
+fn warning(nodes: &[u64], before: usize, after: usize) -> String {
+    let nodes = Vec::from_iter(nodes.iter().map(|node| format!("node {node}"))).join(" and ");
+    let risk = risk(after);
     format!(
         "without {nodes}, every shard has {after} of {before} replicas, and {risk}; another node can join first (throng \
          cluster join, or throng serve --join)"
@@ -285,6 +290,7 @@ pub(crate) fn stay(args: &ClusterStayArgs) -> Result<(), Failure> {
     say(&operator, ops, &Change::Balance { replicas: 0 })?;
     outln!("node {} stays and receives shards again", args.node);
     await_members(ops, args.wait.timeout)?;
+    report_replicas(ops)?;
     settle::after_change(ops, &args.wait)
 }
 
@@ -313,8 +319,28 @@ pub(crate) fn balance(args: &ClusterBalanceArgs) -> Result<(), Failure> {
     if args.replicas.is_some_and(|replicas| replicas as usize > active) {
         outln!("the cluster has only {active} active nodes, and no shard can have more replicas than that");
     }
+    if args.replicas.is_some_and(|replicas| (active..REPLICAS_SAFE).contains(&replicas.into())) {
+        outln!("repeat --replicas when you add nodes, or the shards get {REPLICAS_SAFE} replicas");
+    }
+    report_replicas(args.ops.ops)?;
     await_members(args.ops.ops, args.wait.timeout)?;
     settle::after_change(args.ops.ops, &args.wait)
+}
+
+/// Prints the number of replicas in the map, with a warning if it is too low to survive a failure.
+fn report_replicas(ops: SocketAddr) -> Result<(), Failure> {
+    let view = client::cluster(ops)?;
+    let replicas = view.replicas();
+    outln!("every shard has {replicas} {}", if replicas == 1 { "replica" } else { "replicas" });
+    if replicas < REPLICAS_SAFE {
+        let active = view.nodes.iter().filter(|node| node.state == "active").count();
+        let nodes = if active < REPLICAS_SAFE { format!(" on {REPLICAS_SAFE} nodes") } else { String::new() };
+        outln!(
+            "warning: {}; `throng cluster balance --replicas {REPLICAS_SAFE}`{nodes} prevents that",
+            risk(replicas)
+        );
+    }
+    Ok(())
 }
 
 /// Splits the Raft groups.

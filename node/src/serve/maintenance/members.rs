@@ -3,7 +3,7 @@
 use std::time::{Duration, Instant};
 
 use anyhow::Context;
-use throng_observability::status::cluster_view;
+use throng_observability::status::{cluster_view, metadata};
 use throng_ops::members::{COMMAND_TIMEOUT, Change, POLL_EVERY, UNAVAILABLE_MAX};
 use throng_router::{RouterHandle, RouterInput};
 use throng_router_core::meta::{MetaCommand, MetaDone, MetaError, NodeState};
@@ -12,9 +12,10 @@ use throng_wire::{NodeId, ShardId};
 /// Sends a change to the metadata group and waits for the result. After an error, nothing has changed.
 pub(crate) fn carry_out(change: &Change, router: &RouterHandle) -> anyhow::Result<String> {
     let deadline = Instant::now() + UNAVAILABLE_MAX;
+    let command = command(change, router)?;
     loop {
         let (reply, answer) = crossbeam_channel::bounded(1);
-        router.first().send(RouterInput::Meta(Box::new(command(change)), reply));
+        router.first().send(RouterInput::Meta(Box::new(command.clone()), reply));
         match answer.recv_timeout(COMMAND_TIMEOUT).context("the router loop does not answer")? {
             Ok(MetaDone::Changed(epoch)) => {
                 await_epoch(router, epoch);
@@ -27,18 +28,22 @@ pub(crate) fn carry_out(change: &Change, router: &RouterHandle) -> anyhow::Resul
     }
 }
 
-fn command(change: &Change) -> MetaCommand {
+fn command(change: &Change, router: &RouterHandle) -> anyhow::Result<MetaCommand> {
     let state = |node, state| MetaCommand::SetState { node: NodeId(node), state };
-    match *change {
+    Ok(match *change {
         Change::Leave { node } => state(node, NodeState::Leaving),
         Change::Stay { node } => state(node, NodeState::Active),
         Change::Gone { node } => state(node, NodeState::Gone),
         Change::Move { shard, from, to } => {
             MetaCommand::Move { shard: ShardId(shard), from: NodeId(from), to: NodeId(to) }
         }
+        Change::Balance { replicas: 0 } => {
+            let meta = metadata(router).context("the router loop does not answer")?;
+            MetaCommand::Balance { replicas: meta.default_replicas() }
+        }
         Change::Balance { replicas } => MetaCommand::Balance { replicas },
         Change::Split { groups } => MetaCommand::Split { groups },
-    }
+    })
 }
 
 /// Waits until this node has applied the change too, because the next request may read it here.

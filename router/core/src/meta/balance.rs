@@ -22,6 +22,9 @@ use throng_wire::ids::NodeId;
 use super::{Meta, MetaDone, MetaRefused};
 use crate::limits::{GROUPS_PER_NODE_MIN, META_REPLICAS_MAX};
 
+/// The least number of replicas with which a shard survives the loss of a node.
+const REPLICAS_DEFAULT: usize = 3;
+
 /// A shard map under construction.
 struct Plan<'a> {
     zone_by_node: BTreeMap<NodeId, &'a str>,
@@ -32,6 +35,18 @@ struct Plan<'a> {
 }
 
 impl Meta {
+    /// Returns the number of replicas for a balance that names none, as [`super::MetaCommand::Balance`] takes it.
+    ///
+    /// A cluster starts with as many replicas as it has founders. While its shards have never spread beyond that many
+    /// nodes, a lower number than three is a limit of its size and no choice, so it rises with the first balance. The
+    /// proposer decides this, because nodes of version 0.1 must apply the command in the same way.
+    pub fn default_replicas(&self) -> u8 {
+        let holders: BTreeSet<&NodeId> = self.map.iter().flatten().collect();
+        let is_unchosen =
+            self.epoch > 0 && self.replicas < REPLICAS_DEFAULT && holders.len() <= self.replicas;
+        if is_unchosen { REPLICAS_DEFAULT as u8 } else { 0 }
+    }
+
     /// Redistributes all shards over the active nodes with `replicas` replicas each (0 keeps the current number).
     pub(super) fn balance(&mut self, replicas: usize) -> Result<MetaDone, MetaRefused> {
         if self.epoch == 0 {

@@ -55,6 +55,29 @@ fn loads(meta: &Meta) -> Vec<(u64, usize)> {
 }
 
 #[test]
+fn replicas_rise_to_three_by_default_unless_fewer_were_chosen() {
+    let grown = |founders: &[u64]| {
+        let mut meta = founded(founders);
+        for id in founders.len() as u8 + 1..=4 {
+            meta.apply(&MetaCommand::Register { number: None, node: node(id) }).expect("registered");
+            meta.apply(&MetaCommand::SetState { node: NodeId(id.into()), state: NodeState::Active })
+                .expect("active");
+        }
+        meta
+    };
+    assert_eq!(Meta::empty(SHARDS).default_replicas(), 0);
+    assert_eq!(
+        [&[1][..], &[1, 2], &[1, 2, 3, 4]].map(|founders| grown(founders).default_replicas()),
+        [3, 3, 0]
+    );
+    for replicas in [1, 2] {
+        let mut meta = grown(&[1]);
+        meta.apply(&MetaCommand::Balance { replicas }).expect("balanced");
+        assert_eq!(meta.default_replicas(), 0);
+    }
+}
+
+#[test]
 fn a_cluster_is_founded_once_with_all_shards_on_all_founders() {
     let mut meta = Meta::empty(SHARDS);
     let register = MetaCommand::Register { number: None, node: node(1) };
