@@ -365,3 +365,17 @@ tests:
         expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
         exp_samples:
           - { labels: '{alertname="ThrongClusterDegraded", cluster="lasting"}', value: 1 }
+
+  - name: replicas that cannot vote fire, even if the reason changes, but a copy that is arriving does not
+    interval: 1m
+    input_series:
+      - { series: 'throng_replicas_missing{cluster="lasting", instance="a", reason="suspect"}', values: '8x2 0x3' }
+      - { series: 'throng_replicas_missing{cluster="lasting", instance="a", reason="behind"}', values: '0x2 8x3' }
+      - { series: 'throng_replicas_missing{cluster="lasting", instance="b", reason="suspect"}', values: '0x6' }
+      - { series: 'throng_replicas_missing{cluster="restarted", instance="c", reason="silent"}', values: '65x3 0x2' }
+      - { series: 'throng_replicas_missing{cluster="growing", instance="d", reason="arriving"}', values: '128x6' }
+    promql_expr_test:
+      - eval_time: 5m
+        expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="ThrongReplicasMissing", cluster="lasting"}', value: 1 }

@@ -69,6 +69,16 @@ groups:
           summary: "{{ $labels.instance }} knows no leader for {{ $value }} shards."
           runbook: "runbook.md#throngshardswithoutleader"
 
+      # A copy that is arriving follows one of the other reasons, or an operator's command.
+      - alert: ThrongReplicasMissing
+        expr: max by (cluster) (sum by (cluster, instance) (throng_replicas_missing{reason!="arriving"})) > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $value }} replicas in cluster {{ $labels.cluster }} cannot vote."
+          runbook: "runbook.md#throngreplicasmissing"
+
       # 2 % of the budget of 30 days in an hour, or 5 % in six hours (Google's SRE Workbook, "Alerting on SLOs").
       - alert: ThrongErrorBudgetBurn
         expr: |

@@ -12,6 +12,7 @@ mod drain;
 mod emptied;
 mod encryption;
 mod files;
+mod health;
 mod http;
 mod integrations;
 mod latency;

@@ -44,6 +44,8 @@ pub struct RouterStatus {
     pub notifications_dropped: u64,
     /// Reasons why clients cannot write here and get BUSY.
     pub pressures: Vec<Pressure>,
+    /// Whether a group commit has been pending for so long that the disk counts as hung.
+    pub is_stalled: bool,
     /// Counters of the Raft groups.
     pub store: GroupsStats,
     /// Blocks of the state store that pages of history have used since the start. `None` if recording is off.
@@ -69,6 +71,7 @@ impl RouterStatus {
         self.memory += next.memory;
         self.notifications += next.notifications;
         self.notifications_dropped += next.notifications_dropped;
+        self.is_stalled |= next.is_stalled;
         self.store += next.store;
         if let (Some(sum), Some(more)) = (&mut self.page_blocks, next.page_blocks) {
             *sum += more;
@@ -99,6 +102,10 @@ pub struct ShardStatus {
     pub members: Vec<NodeId>,
     /// The nodes whose replica has a vote.
     pub voters: Vec<NodeId>,
+    /// The voters from before a joint change that is still in progress.
+    pub outgoing_voters: Vec<NodeId>,
+    /// The voters that do not keep up with the log; empty unless this node is the leader.
+    pub lagging: Vec<NodeId>,
     /// Whether this replica may have lost votes or acknowledgements that it had sent. Its votes do not count until a
     /// leader has cleared it.
     pub is_suspect: bool,

@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `sources`, [`resources`], [`notes`] | where the figures come from |
 //! | [`status`] | whether the node is ready, and in which state its parts are |
+//! | `survey` | which replicas of the cluster could vote now |
 //! | `settled` | whether the cluster has finished its moves and its background work |
 //! | [`metrics`], [`interval_log`] | what Prometheus and the HdrHistogram tools get |
 //! | `overview` | whether messages are slow, at which stage and on which node: the data of `node/page` |
@@ -29,6 +30,7 @@ pub mod settings;
 mod settled;
 mod sources;
 pub mod status;
+mod survey;
 pub mod traces;
 
 use std::sync::Arc;
@@ -46,6 +48,7 @@ pub use self::sources::{DrainState, Program, Sources};
 /// Starts to record the history of the node, and returns the routes of the operations port that only read.
 pub fn start(sources: &Arc<Sources>) -> Router {
     tokio::spawn(Arc::clone(sources).watch_log());
+    tokio::spawn(Arc::clone(sources).count_replicas());
     Router::new()
         .route("/livez", get(|| async { "alive\n" }))
         .route("/readyz", get(status::readyz).options(status::readyz))

@@ -10,6 +10,7 @@ use throng_gateway::{CodeCounts, GatewayHandle, HOLDERS, LoopStats};
 use throng_gateway_core::{Denial, MemoryUse};
 use throng_ops::health::Health;
 use throng_ops::members::NodeView;
+use throng_ops::quorum::Missing;
 use throng_ops::ready::Ready;
 use throng_ops::scrub::ScrubView;
 use throng_ops::search::SearchView;
@@ -49,6 +50,8 @@ pub struct Sources {
     pub probes: Probes,
     /// Results of the checks that run in the background.
     pub noted_health: std::sync::Mutex<Health>,
+    /// The replicas of the cluster that could not vote at the last count, if this node counts them.
+    pub missing_replicas: std::sync::Mutex<Vec<Missing>>,
     /// When the process started.
     pub started: Instant,
     /// Handle of the router loop, if this process has one.

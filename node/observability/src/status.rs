@@ -219,7 +219,7 @@ fn certificate_view((name, life): (String, Option<CertificateLife>)) -> Certific
     }
 }
 
-fn router_view(status: RouterStatus) -> RouterView {
+pub(crate) fn router_view(status: RouterStatus) -> RouterView {
     let shards = || status.shards.iter();
     let metadata = status.metadata.as_ref();
     let here = || shards().filter(|shard| !shard.members.is_empty());
@@ -227,7 +227,7 @@ fn router_view(status: RouterStatus) -> RouterView {
     let number = |node: Option<NodeId>| node.map_or(0, |node| node.0);
     let positions = shards().map(|shard| (number(shard.leader), shard.term, shard.applied));
     let reason = |pressure: &Pressure| match pressure {
-        Pressure::Disk => "disk".to_owned(),
+        Pressure::Disk => BUSY_DISK.to_owned(),
         Pressure::State => "state".to_owned(),
     };
     let groups = || here().filter(|shard| shard.group == shard.shard);
@@ -269,6 +269,18 @@ fn router_view(status: RouterStatus) -> RouterView {
         busy: status.pressures.iter().map(reason).collect(),
         applied_entries: groups().map(|shard| shard.applied).sum(),
         store: store_view(&status.store, suspects.map(|shard| shard.shard.0).collect()),
+        groups: Some(groups().chain(metadata.filter(|it| !it.members.is_empty())).map(group_view).collect()),
+        is_stalled: status.is_stalled,
+    }
+}
+
+fn group_view(status: &ShardStatus) -> GroupView {
+    let numbers = |nodes: &[NodeId]| nodes.iter().map(|node| node.0).collect();
+    GroupView {
+        first: status.group.0,
+        voters: numbers(&status.voters),
+        outgoing: numbers(&status.outgoing_voters),
+        lagging: numbers(&status.lagging),
     }
 }
 

@@ -88,6 +88,11 @@ pub fn get_within(ops: SocketAddr, path: &str, timeout: Duration) -> Result<impl
     Connection::with(config().timeout_global(Some(timeout)), ops, tls::credentials(ops)?, timeout).get(path)
 }
 
+/// Like [`get_within`], for an answer in JSON.
+pub fn json_within<T: DeserializeOwned>(ops: SocketAddr, path: &str, timeout: Duration) -> Result<T, Error> {
+    parse(ops, &text(ops, get_within(ops, path, timeout)?, timeout)?, "valid JSON")
+}
+
 /// Sends a POST request with the operator token and returns the body of the answer. Waits up to `timeout`.
 pub fn post(
     ops: SocketAddr,

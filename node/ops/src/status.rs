@@ -15,6 +15,9 @@ use crate::store_view::StoreView;
 /// Takes the place of a close code if a connection ended without a close.
 pub const LOST: &str = "connection_lost";
 
+/// The reason in [`RouterView::busy`] for a disk that is nearly full.
+pub const BUSY_DISK: &str = "disk";
+
 /// The answer to `GET /status`.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Status {
@@ -296,7 +299,7 @@ pub struct CertificateView {
 }
 
 /// The router part of `/status`.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct RouterView {
     /// Number of shards of the cluster.
     pub shards: usize,
@@ -357,6 +360,24 @@ pub struct RouterView {
     pub busy: Vec<String>,
     /// The Raft groups on this node.
     pub store: StoreView,
+    /// The Raft groups with a replica here, in ascending order. `None` from a node of version 0.1.
+    #[serde(default)]
+    pub groups: Option<Vec<GroupView>>,
+    /// Whether a write to the log has been pending for seconds.
+    #[serde(default)]
+    pub is_stalled: bool,
+}
+
+/// The members of a Raft group in `/status`, as of the newest entry that was applied here.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct GroupView {
+    /// Its first shard. The number after the last shard is the metadata group.
+    pub first: u32,
+    pub voters: Vec<u64>,
+    /// The voters from before a change that is still in progress. Decisions need a majority of these too.
+    pub outgoing: Vec<u64>,
+    /// The voters that need a snapshot or thousands of entries, or whose position is unknown. Only the leader knows them.
+    pub lagging: Vec<u64>,
 }
 
 /// Identifies a program.

@@ -114,7 +114,7 @@ pub(crate) enum Command {
     AdoptFiles(ClusterOpsArgs),
     /// Move the accounts of a stopped node from its embedded database to PostgreSQL.
     MoveAccounts(MoveAccountsArgs),
-    /// Compare all replicas of every shard and verify every checksum on disk.
+    /// Check that no replica is missing, compare all replicas of every shard, and verify every checksum on disk.
     Verify(VerifyArgs),
     /// Inspect the data directory of a node.
     Db {

@@ -1,7 +1,7 @@
 //! `throng status`.
 
 use throng_ops::client::{get, parse};
-use throng_ops::status::{CertificateView, GatewayView, ProcessRole, Status};
+use throng_ops::status::{BUSY_DISK, CertificateView, GatewayView, ProcessRole, Status};
 use throng_runtime::out;
 
 use crate::cli::StatusArgs;
@@ -99,7 +99,7 @@ fn describe(status: &Status) -> String {
         }
         for reason in &router.busy {
             text += match reason.as_str() {
-                "disk" => {
+                BUSY_DISK => {
                     "  BUSY      the disk is nearly full: sends fail in the shards that are still led here\n"
                 }
                 _ => {

@@ -1,13 +1,15 @@
 //! `throng verify`: compares the replicas of every shard and verifies the checksums on disk.
 //!
-//! Replicas are compared at the same log entry: the newest one, or one slightly ahead of it while the shard is busy
+//! A replica that could not vote now is missing, and fails the command. The others are compared at the same log entry: the newest one, or one slightly ahead of it while the shard is busy
 //! ([`Aim`]). If a replica has already passed that entry, it reports its position, and the comparison is repeated.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
 use throng_ops::client;
+use throng_ops::members::{ClusterView, POLL_EVERY};
+use throng_ops::quorum::{Census, Fault, Missing};
 use throng_ops::replica::ReplicaView;
 use throng_ops::scrub::ScrubReport;
 use throng_ops::status::{RouterView, Status};
@@ -31,6 +33,9 @@ const LEAD_MAX: u64 = 4_096;
 /// Time limit for hashing a shard.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(900);
 
+/// How long to wait for replicas that cannot vote. After an election or a split, they can again within a second.
+const MISSING_MAX: Duration = Duration::from_secs(3);
+
 /// A node that answered, and its status.
 struct Asked {
     ops: SocketAddr,
@@ -46,22 +51,23 @@ enum Compared {
     Different(BTreeMap<u64, ReplicaView>),
     /// The replicas never reached the same entry.
     Apart(BTreeMap<u64, ReplicaView>),
-    /// A node did not answer.
+    /// A node did not answer, or has lost its replica since the command began.
     Silent(String),
 }
 
 /// Compares all replicas, verifies the checksums on disk and prints the results.
 ///
 /// # Errors
-/// [`Failure::Runtime`] if replicas differ, data on disk is damaged or a node does not answer; [`Failure::Config`] if a
+/// [`Failure::Runtime`] if replicas are missing or differ, data on disk is damaged or a node does not answer; [`Failure::Config`] if a
 /// node refuses the operator token.
 pub(crate) fn run(args: &VerifyArgs) -> Result<(), Failure> {
     let (addresses, operator) = nodes(&args.nodes)?;
-    let nodes = ask_all(&addresses)?;
+    let (nodes, census) = count_replicas(&addresses)?;
     let operator = &operator;
-    let shards =
-        nodes.iter().filter_map(|node| node.status.router.as_ref()).map(|router| router.shards).max();
-    let shards = shards.ok_or_else(|| Failure::Runtime("none of these nodes has the storage role".into()))?;
+    let shards = census.shards();
+    if shards == 0 {
+        return Err(Failure::Runtime("none of these nodes has the storage role".into()));
+    }
     outln!(
         "{:>7} {:>12}  {:<32}  {:<12} {:>9} {:>11}",
         "shard",
@@ -73,27 +79,19 @@ pub(crate) fn run(args: &VerifyArgs) -> Result<(), Failure> {
     );
     let mut wrong = 0;
     for shard in 0..shards {
-        let compared = compare(operator, &nodes, shard, applied(shard))?;
+        let compared = compare(operator, &nodes, &census, shard, applied(shard))?;
         wrong += usize::from(!show(&shard.to_string(), &compared));
     }
     // The metadata group has the number after the last shard.
     let seen = |router: &RouterView| Some(router.metadata_applied);
-    let is_intact = show("meta", &compare(operator, &nodes, shards, seen)?);
-    let mut failures = Vec::new();
+    let is_intact = show("meta", &compare(operator, &nodes, &census, shards, seen)?);
+    let mut failures = show_missing(&census);
     if !is_intact {
         failures.push("the replicas of the metadata differ or are damaged".to_owned());
     }
     if wrong > 0 {
         failures.push(format!(
             "{wrong} of {shards} shards have replicas that differ, are damaged or were not compared"
-        ));
-    }
-    let missing = not_asked(&nodes);
-    if !missing.is_empty() {
-        let missing: Vec<_> = missing.iter().map(ToString::to_string).collect();
-        failures.push(format!(
-            "the replicas on node {} were not compared; list the operations addresses of all nodes with --ops",
-            missing.join(" and ")
         ));
     }
     let damaged = if args.no_scrub { 0 } else { scrub(operator, &nodes, args) };
@@ -112,19 +110,53 @@ pub(crate) fn run(args: &VerifyArgs) -> Result<(), Failure> {
             one.node
         ),
         all => {
-            outln!("all replicas of {shards} shards and of the metadata on {} nodes are identical", all.len())
+            outln!(
+                "all replicas of {shards} shards and of the metadata on {} nodes are identical",
+                all.len()
+            );
+            let single: usize = census.single_copies().values().sum();
+            if single > 0 {
+                outln!("{single} shards have a single copy, so there was nothing to compare them with");
+            }
         }
     }
     Ok(())
 }
 
-/// Returns nodes that have replicas, according to the queried nodes, but were not queried themselves.
-fn not_asked(nodes: &[Asked]) -> BTreeSet<u64> {
-    let routers = nodes.iter().filter_map(|node| node.status.router.as_ref());
-    let mut holders: BTreeSet<u64> =
-        routers.flat_map(|router| router.shard_members.iter().flatten().copied()).collect();
-    holders.retain(|holder| nodes.iter().all(|node| node.node != *holder));
-    holders
+/// Fetches the status of all nodes and judges their replicas, again for a moment if some that answer cannot vote.
+fn count_replicas(addresses: &[SocketAddr]) -> Result<(Vec<Asked>, Census), Failure> {
+    let begin = Instant::now();
+    loop {
+        let mut nodes = ask_all(addresses)?;
+        let views = nodes.iter().filter_map(|node| client::cluster(node.ops).ok());
+        let view = views.max_by_key(|view| view.epoch);
+        if let Some(view) = &view {
+            add_members(&mut nodes, view);
+        }
+        let routers = nodes.iter().filter_map(|it| Some((it.node, it.status.router.as_ref()?))).collect();
+        let census = Census::new(&routers, view.as_ref().map_or(&[], |view| &view.map));
+        if census.missing().iter().all(|it| it.fault == Fault::Silent) || begin.elapsed() >= MISSING_MAX {
+            return Ok((nodes, census));
+        }
+        std::thread::sleep(POLL_EVERY);
+    }
+}
+
+/// Prints the replicas that cannot vote. Returns the failures that they cause.
+fn show_missing(census: &Census) -> Vec<String> {
+    let missing = census.missing();
+    missing.iter().for_each(|missing| outln!("MISSING: {missing}"));
+    let (silent, others): (Vec<Missing>, Vec<Missing>) =
+        missing.into_iter().partition(|missing| missing.fault == Fault::Silent);
+    let mut failures = Vec::from_iter(others.first().map(|first| format!("replicas are missing: {first}")));
+    if !silent.is_empty() {
+        let nodes: Vec<String> = silent.iter().map(|missing| missing.node.to_string()).collect();
+        failures.push(format!(
+            "the replicas on node {} were not compared; list the operations addresses of all nodes with --ops",
+            nodes.join(" and ")
+        ));
+    }
+    failures
 }
 
 /// Chooses the log entry at which the replicas of a shard are compared. A replica waits up to two seconds for an entry
@@ -159,13 +191,11 @@ fn ask_all(addresses: &[SocketAddr]) -> Result<Vec<Asked>, Failure> {
         }
         nodes.push(Asked { ops: *ops, node: status.ready.node, status });
     }
-    add_members(&mut nodes);
     Ok(nodes)
 }
 
-/// Adds the other members that answer at their registered addresses. [`not_asked`] reports the rest.
-fn add_members(nodes: &mut Vec<Asked>) {
-    let Some(view) = nodes.iter().find_map(|node| client::cluster(node.ops).ok()) else { return };
+/// Adds the other members that answer at their registered addresses. The census reports the rest.
+fn add_members(nodes: &mut Vec<Asked>, view: &ClusterView) {
     for member in view.nodes.iter().filter(|member| member.state != "gone") {
         if nodes.iter().all(|asked| asked.node != member.node)
             && let Some(ops) = member.ops_address()
@@ -182,10 +212,21 @@ fn add_members(nodes: &mut Vec<Asked>) {
 fn compare(
     operator: &Operator,
     nodes: &[Asked],
+    census: &Census,
     shard: usize,
     applied: impl Fn(&RouterView) -> Option<u64>,
 ) -> Result<Compared, Failure> {
-    let seen = |node: &Asked| node.status.router.as_ref().and_then(&applied);
+    let voters = census.voters(shard);
+    // A replica that is behind would never reach the same entry. Nodes without a vote follow the metadata too.
+    let is_compared = |node: &&Asked| match voters.get(&node.node) {
+        Some(fault) => matches!(fault, None | Some(Fault::DiskFull)),
+        None => shard == census.shards() && node.status.router.is_some(),
+    };
+    let nodes: &[&Asked] = &Vec::from_iter(nodes.iter().filter(is_compared));
+    if nodes.is_empty() {
+        return Ok(Compared::Silent("no replica can vote".into()));
+    }
+    let seen = |node: &&Asked| node.status.router.as_ref().and_then(&applied);
     let mut aim = Aim { index: nodes.iter().filter_map(seen).max().unwrap_or(0), lead: 0 };
     let begin = Instant::now();
     let mut last = BTreeMap::new();
@@ -195,6 +236,10 @@ fn compare(
             Err(refused @ Failure::Config(_)) => return Err(refused),
             Err(failure) => return Ok(Compared::Silent(failure.to_string())),
         };
+        if let Some((node, _)) = views.iter().find(|(node, view)| !view.is_there && voters.contains_key(node))
+        {
+            return Ok(Compared::Silent(format!("node {node} has no replica")));
+        }
         let there = || views.values().filter(|view| view.is_there);
         if there().all(|view| view.hash.is_some() || view.bad > 0) {
             let mut hashes = there().map(|view| (&view.hash, view.applied));
@@ -227,7 +272,7 @@ fn applied(shard: usize) -> impl Fn(&RouterView) -> Option<u64> {
 /// Requests the hash of a replica from all nodes in parallel.
 fn ask_replicas(
     operator: &Operator,
-    nodes: &[Asked],
+    nodes: &[&Asked],
     shard: usize,
     index: u64,
 ) -> Result<BTreeMap<u64, ReplicaView>, Failure> {

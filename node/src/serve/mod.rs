@@ -356,6 +356,7 @@ impl Node {
             notes,
             events: Arc::clone(&admin.events),
             noted_health: Default::default(),
+            missing_replicas: Default::default(),
             is_cluster_degraded: false.into(),
             probes: Probes::new(config.latency.objective),
             ready: self.ready.clone(),

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use serde_json::Value;
 
-use super::rig::{LOOPBACK, Node, Said, own_address, run, serve_with, wait};
+use super::rig::{LOOPBACK, Node, Said, get, own_address, run, serve_with, wait};
 use super::{assert_refused, path};
 
 /// A node of a cluster on loopback without TLS. The nodes keep their peer ports across restarts.
@@ -70,7 +70,9 @@ fn a_cluster_grows_and_survives_the_loss_of_its_first_node() {
     let two = Member::join(dir.path(), "two", &one);
     let three = Member::join(dir.path(), "three", &two);
     one.send("text 2");
-    let said = two.change(&["balance", "--replicas", "3"]);
+    one.node.await_room("8 of 8 shards have a single copy, so the loss of the disk of node 1 loses messages");
+    let said = two.change(&["balance"]);
+    assert!(said.contains("every shard has 3 replicas") && !said.contains("warning"), "{said}");
     assert!(said.contains("all 8 shards are in place"), "{said}");
     assert_eq!(three.status()["router"]["replicas"], 8);
     three.send("text 3");
@@ -117,6 +119,40 @@ fn a_cluster_grows_and_survives_the_loss_of_its_first_node() {
     assert!(three.change(&["nodes"]).contains(&four.node.ops()), "the others know its new operations port");
     four.send("text 6");
     assert_eq!(three.texts().len(), 6);
+}
+
+#[test]
+fn a_choice_of_one_replica_is_kept_but_never_in_silence() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let one = Member::founder(dir.path());
+    let _two = Member::join(dir.path(), "two", &one);
+    for flags in [&["balance", "--replicas", "1"][..], &["balance"]] {
+        let said = one.change(flags);
+        assert!(said.contains("has 1 replica\nwarning: the failure of one disk loses messages"), "{said}");
+    }
+    one.node.await_room("8 of 8 shards have a single copy, so the loss of any of 2 disks loses messages");
+    assert!(one.node.operate(&["verify", "--no-scrub"]).stdout.contains("8 shards have a single copy"));
+}
+
+#[test]
+fn a_node_without_replicas_is_ready_only_while_it_reaches_a_leader() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let one = Member::founder(dir.path());
+    let two = Member::join(dir.path(), "two", &one);
+    let three = Member::join(dir.path(), "three", &one);
+    let readiness = || get(&two.node.ops(), "/readyz");
+    assert_eq!(readiness().status, 200);
+    three.node.kill();
+    two.send("text 1");
+    assert_eq!(readiness().status, 200, "another node is down");
+
+    // Nodes 2 and 3 have a link, and the majority of the metadata, but no shard.
+    let _three = Member::start(dir.path(), "three", &three.peer, &[]);
+    one.node.settle();
+    one.node.kill();
+    wait("it is not ready", || readiness().body.find("not ready: reaches no leader"));
+    let _one = Member::start(dir.path(), "one", &one.peer, &[]);
+    wait("it is ready again", || (readiness().status == 200).then_some(()));
 }
 
 #[test]

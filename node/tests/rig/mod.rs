@@ -189,6 +189,12 @@ impl Node {
         });
     }
 
+    /// Waits until the answer of the operations page about room has these words.
+    #[track_caller]
+    pub(crate) fn await_room(&self, words: &str) {
+        wait(words, || http::poll::<Value>(self.ops(), "/overview")?["room"]["answer"].as_str()?.find(words));
+    }
+
     /// Waits until a component of this node works.
     #[track_caller]
     pub(crate) fn await_healthy(&self, component: &str) {

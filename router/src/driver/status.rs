@@ -40,6 +40,7 @@ impl Driver {
             notifications: stats.notifications,
             notifications_dropped: stats.notifications_dropped,
             pressures: self.router.pressures().collect(),
+            is_stalled: self.router.groups().is_stalled(),
             store: self.router.groups().stats(),
             page_blocks: self.pages.as_ref().map(PageMeter::blocks),
         }
@@ -51,6 +52,9 @@ impl Driver {
         let group = self.router.group_of(shard);
         let conf = store.conf(group);
         let nodes = |peers: &mut dyn Iterator<Item = u64>| peers.map(|peer| PeerId(peer).node()).collect();
+        let own = store.peer(group);
+        let is_leader = store.leader(group) == Some(own.node());
+        let lags = |peer: &u64| is_leader && *peer != own.0 && !store.keeps_up(group, PeerId(*peer));
         ShardStatus {
             shard,
             group,
@@ -62,6 +66,8 @@ impl Driver {
             lag: store.lag(group),
             members: nodes(&mut conf.members()),
             voters: nodes(&mut conf.voters.iter().copied()),
+            outgoing_voters: nodes(&mut conf.voters_outgoing.iter().copied()),
+            lagging: nodes(&mut conf.all_voters().filter(lags)),
             is_suspect: store.is_suspect(group),
         }
     }

@@ -1,8 +1,10 @@
 //! The figures that a node collects for one scrape.
 
 use std::collections::BTreeMap;
+use std::sync::PoisonError;
 use std::sync::atomic::Ordering;
 
+use throng_ops::quorum::{Fault, Missing};
 use throng_ops::status::{RouterView, Status};
 use throng_ops::store_view::StoreView;
 use throng_runtime::latency::{Stage, ThreadKind, services};
@@ -53,6 +55,7 @@ pub(super) struct Scrape {
     pub(super) has_reload_failed: bool,
     pub(super) is_cluster_degraded: bool,
     pub(super) merges: Option<throng_storage::Pressure>,
+    missing_replicas: Vec<Missing>,
     times: StageTimes,
 }
 
@@ -101,6 +104,7 @@ impl Scrape {
             has_reload_failed: sources.has_reload_failed.load(Ordering::Relaxed),
             is_cluster_degraded: sources.is_cluster_degraded.load(Ordering::Relaxed),
             merges: sources.merges(),
+            missing_replicas: sources.missing_replicas.lock().unwrap_or_else(PoisonError::into_inner).clone(),
             times: StageTimes::of(sources.latencies()),
         }
     }
@@ -111,6 +115,15 @@ impl Scrape {
 
     pub(super) fn store(&self) -> Option<&StoreView> {
         Some(&self.router()?.store)
+    }
+
+    /// Returns the number of replicas that cannot vote, with a series for every reason.
+    pub(super) fn missing_replicas(&self) -> Series {
+        let series = |label: &str| {
+            let missing = self.missing_replicas.iter().filter(|missing| missing.fault.label() == label);
+            (vec![label.to_owned()], Value::from(missing.map(|missing| missing.shards.len()).sum::<usize>()))
+        };
+        Fault::LABELS.into_iter().filter(|_| self.is_router_up.is_some()).map(series).collect()
     }
 
     /// Counts the acknowledged messages that took longer than the objective.

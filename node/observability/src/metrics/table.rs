@@ -227,6 +227,13 @@ fn shards() -> Vec<Metric> {
 
 fn raft() -> Vec<Metric> {
     vec![
+        labelled(
+            Gauge,
+            "throng_replicas_missing",
+            &["reason"],
+            "Replicas in the whole cluster that cannot vote. Up to five nodes count them, and the others report 0.",
+            Scrape::missing_replicas,
+        ),
         gauge("throng_suspect_replicas", "Suspect replicas here that no leader has cleared yet.", |s| {
             Some(s.store()?.suspects.len())
         }),

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use throng_ops::overview::{Objective, Sample};
+use throng_ops::quorum::Census;
 use throng_ops::status::GatewayView;
 
 use super::limits::RECENT_MS;
@@ -19,6 +20,8 @@ pub(super) struct Cluster {
     pub(super) members: Vec<Member>,
     /// The gateways that the serving node knows from discovery, by ascending number.
     pub(super) gateways: Vec<GatewayView>,
+    /// The replicas that could vote.
+    pub(super) census: Census,
 }
 
 /// A shard as the best-informed node sees it.

@@ -156,18 +156,26 @@ impl Service {
         let nodes = self.known.borrow().nodes.clone();
         let mut targets = peers::targets(&nodes, &self.sources.separate_gateways(&nodes));
         targets.remove(&own);
+        let sources = Arc::clone(&self.sources);
+        let census = spawn_blocking(move || sources.census(ASK_TIMEOUT));
         let began = Instant::now();
         let mut members = self.peers.ask(&self.sources.cluster, targets, minutes).await;
         // If this node was paused while it asked, the others only seem to be silent.
         let has_stalled = began.elapsed() > 2 * ASK_TIMEOUT;
+        let census = census.await.ok()?;
         let read = spawn_blocking(move || {
             members.push(Member { id: own, silent: None, report: Arc::new(self.report(minutes)) });
             members.sort_by_key(|member| member.id);
             let latency = &self.sources.latency;
             let objective =
                 Objective { ms: latency.objective.as_millis() as f64, share: latency.objective_share };
-            let cluster =
-                Cluster { now: unix_millis(), objective, members, gateways: self.sources.program.gateways() };
+            let cluster = Cluster {
+                now: unix_millis(),
+                objective,
+                members,
+                gateways: self.sources.program.gateways(),
+                census,
+            };
             if !has_stalled {
                 self.incidents.add(diagnosis::incidents(&cluster));
             }

@@ -2,7 +2,8 @@
 //!
 //! ```text
 //!   GET /settled ─► three rounds, one after the other ─► in each, every member waits for its own part
-//!                                                        (`own.rs`; other nodes through GET /settled/node)
+//!                                                        (`own.rs`; other nodes through GET /settled/node),
+//!                                                        and then every replica must be able to vote
 //! ```
 
 mod own;
@@ -21,12 +22,13 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use serde::Serialize;
 use throng_ops::client;
+use throng_ops::quorum::{Fault, Missing};
 use throng_ops::settled::{NodeSettled, Settled, WAIT_DEFAULT, WAIT_MAX};
 use throng_router::RouterHandle;
 use tokio::sync::{Semaphore, oneshot};
 
 use crate::sources::Sources;
-use crate::status::cluster_view;
+use crate::status::{STATUS_TIMEOUT, cluster_view};
 
 /// Each round also waits for the work that the one before has caused on other nodes. The longest chain has three links:
 /// an event reaches an inbox, the inbox refuses the chat, and the event of that refusal reaches the other inboxes.
@@ -183,12 +185,23 @@ fn round(sources: &Sources, router: &RouterHandle, members: &Members, deadline: 
             }
         }
     });
-    for reason in reasons {
+    for reason in missing_replicas(sources, router, &silent).into_iter().chain(reasons) {
         if !pending.contains(&reason) {
             pending.push(reason);
         }
     }
     Settled { is_settled: pending.is_empty(), pending, silent }
+}
+
+/// Describes the replicas that cannot vote, except those on the nodes that are already named as silent.
+fn missing_replicas(sources: &Sources, router: &RouterHandle, silent: &[u64]) -> Vec<String> {
+    // All replicas of a new cluster are suspect until it is founded, and `own` names that cause.
+    if cluster_view(router).is_none_or(|view| view.epoch == 0) {
+        return Vec::new();
+    }
+    let is_named = |missing: &Missing| missing.fault == Fault::Silent && silent.contains(&missing.node);
+    let missing = sources.census(STATUS_TIMEOUT).missing();
+    missing.iter().filter(|missing| !is_named(missing)).map(ToString::to_string).collect()
 }
 
 /// Why the part of another member is unknown.

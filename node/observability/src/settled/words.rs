@@ -2,18 +2,17 @@
 
 use std::collections::BTreeSet;
 
+use throng_ops::quorum::Fault;
 use throng_router_core::Pending;
 use throng_wire::ShardId;
-
-/// How many ranges of shards a clause names.
-const RANGES_MAX: usize = 8;
 
 /// Describes what a node has found. The node is named only if others would not find the same.
 pub(super) fn reason(node: u64, reason: Pending) -> String {
     match reason {
         Pending::NoMetadata => {
             format!(
-                "node {node} has no metadata yet, and a new cluster needs all its founding nodes to begin"
+                "node {node} has no metadata yet: a node with an empty disk waits for a copy from the others, and a \
+                 new cluster needs all its founding nodes to begin"
             )
         }
         Pending::HasLeft => format!("node {node} has left the cluster, so ask another node"),
@@ -22,7 +21,7 @@ pub(super) fn reason(node: u64, reason: Pending) -> String {
         Pending::Split => "Raft groups have yet to split".into(),
         Pending::Members => "replicas are moving".into(),
         Pending::RemovedReplica => format!("node {node} still has replicas that are being removed"),
-        Pending::Suspect => format!("node {node} has suspect replicas that no leader has cleared yet"),
+        Pending::Suspect => Fault::Suspect.clause(node),
         Pending::NoLeader => format!("node {node} knows no leader"),
         Pending::Transfer => "leaderships have yet to move to their preferred nodes".into(),
         Pending::Unconfirmed(other) => format!("node {other} has not received the newest entries"),
@@ -36,35 +35,5 @@ pub(super) fn reason(node: u64, reason: Pending) -> String {
 
 /// Adds the groups concerned to a reason. In a cluster with `shards` shards, that number stands for the metadata.
 pub(super) fn clause(reason: &str, concerned: &BTreeSet<ShardId>, shards: u32) -> String {
-    let numbers: Vec<u32> = concerned.range(..ShardId(shards)).map(|shard| shard.0).collect();
-    let runs: Vec<&[u32]> = numbers.chunk_by(|before, next| before + 1 == *next).collect();
-    let range = |run: &[u32]| match run {
-        [first, .., last] => format!("{first}-{last}"),
-        single => single[0].to_string(),
-    };
-    let mut ranges: Vec<String> = runs.iter().copied().take(RANGES_MAX).map(range).collect();
-    ranges.extend((runs.len() > RANGES_MAX).then(|| "…".to_owned()));
-    let mut groups = match numbers.len() {
-        0 => Vec::new(),
-        1 => vec![format!("shard {}", numbers[0])],
-        _ => vec![format!("shards {}", ranges.join(", "))],
-    };
-    groups.extend(concerned.contains(&ShardId(shards)).then(|| "the metadata".to_owned()));
-    if groups.is_empty() { reason.to_owned() } else { format!("{reason} ({})", groups.join(" and ")) }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn shards_are_named_in_ranges() {
-        let said = |numbers: &[u32]| clause("late", &numbers.iter().copied().map(ShardId).collect(), 32);
-        assert_eq!(said(&[]), "late");
-        assert_eq!(said(&[7]), "late (shard 7)");
-        assert_eq!(said(&[32]), "late (the metadata)");
-        assert_eq!(said(&[0, 1, 2, 5, 30, 31, 32]), "late (shards 0-2, 5, 30-31 and the metadata)");
-        let scattered = said(&[0, 2, 4, 6, 8, 10, 12, 14, 16]);
-        assert_eq!(scattered, "late (shards 0, 2, 4, 6, 8, 10, 12, 14, …)");
-    }
+    throng_ops::shards::clause(reason, &concerned.iter().map(|shard| shard.0).collect(), shards)
 }

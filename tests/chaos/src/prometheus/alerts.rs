@@ -39,6 +39,7 @@ pub(super) fn cases(nodes: &Nodes<'_>) -> Vec<Case> {
         ("ThrongNodeDown", node(KILLED), "SIGKILL"),
         ("ThrongRouterStalled", node(STALLED), "the router thread hangs"),
         ("ThrongShardsWithoutLeader", node(SURVIVOR), "two of three routers are lost"),
+        ("ThrongReplicasMissing", cluster("three"), "two of three routers are lost"),
         ("ThrongProbesFail", format!("node=\"{}\"", KILLED + 1), "SIGKILL"),
         ("ThrongCertificateExpiring", node(SURVIVOR), "a certificate for one day"),
         ("ThrongPublicCertificateExpiring", cluster("paused"), "a certificate on its last day"),

@@ -2,6 +2,7 @@
 
 use throng_ops::health::failures;
 use throng_ops::overview::Alert;
+use throng_ops::quorum::Fault;
 use throng_ops::status::GatewayView;
 
 use super::{BAD_MIN, BURN, clients};
@@ -56,6 +57,7 @@ pub(super) fn alerts(cluster: &Cluster) -> Vec<Alert> {
         of_cluster.into_iter().filter_map(|(rule, place)| alert(rule, place, None)).collect();
     // A probe needs a shard with a leader. Without one, it fails through a healthy node too.
     let has_outage = shards.iter().any(|shard| shard.is_down || shard.is_unseen);
+    let missing = cluster.census.missing();
     for member in &cluster.members {
         let since = member.silent.as_ref().map(|silent| silent.since_unix_ms);
         let mut rules = match since {
@@ -67,6 +69,13 @@ pub(super) fn alerts(cluster: &Cluster) -> Vec<Alert> {
             "Shards without a leader",
             down == 0 && since.is_none() && member.leaderless() > 0,
         ));
+        let is_alarming = |fault: Fault| match fault {
+            Fault::Arriving => false, // it follows another fault, or an operator's command
+            Fault::Silent => since.is_some() || member.is_hanging(),
+            _ => true,
+        };
+        let cannot_vote = missing.iter().any(|it| it.node == member.id && is_alarming(it.fault));
+        rules.push(("ThrongReplicasMissing", "Replicas cannot vote", cannot_vote));
         let may_blame = since.is_some() || !has_outage;
         rules.push((
             "ThrongProbesFail",

@@ -10,6 +10,7 @@ mod database;
 mod disk;
 mod failover;
 mod gateways;
+mod replicas;
 mod slow;
 mod stretch;
 #[cfg(test)]
@@ -96,6 +97,7 @@ fn verdicts(cluster: &Cluster, suffering: Rule) -> impl Iterator<Item = Diagnosi
         disk::refusing,
         database::outage,
         disk::full,
+        replicas::lost,
         clients::cut_off,
         clients::broken_link,
         database::unset,
@@ -106,6 +108,7 @@ fn verdicts(cluster: &Cluster, suffering: Rule) -> impl Iterator<Item = Diagnosi
         suffering,
         unknown,
         |cluster: &Cluster| disk::filling(cluster, DISK_FULL),
+        replicas::missing,
         components::different_stores,
         components::different_push_keys,
         components::any,

@@ -3,7 +3,8 @@ use std::sync::Arc;
 
 use throng_ops::buckets::bucket_of;
 use throng_ops::overview::{Objective, Sample, Silence};
-use throng_ops::status::GatewayView;
+use throng_ops::quorum::Census;
+use throng_ops::status::{GatewayView, RouterView};
 
 use super::*;
 use crate::overview::peers::Member;
@@ -103,7 +104,27 @@ impl Scene {
             objective: Objective { ms: 50.0, share: 0.999 },
             members,
             gateways: Vec::new(),
+            census: self.census(|_, _| {}),
         }
+    }
+
+    /// Judges the replicas of the nodes that answer, after a change of their status.
+    fn census(&self, change: fn(u64, &mut RouterView)) -> Census {
+        let status = |node: u64| {
+            let mut router = RouterView {
+                shards: 1,
+                shard_members: vec![vec![1, 2, 3]],
+                shard_voters: vec![vec![1, 2, 3]],
+                shard_groups: vec![0],
+                shard_leader_term_applied: vec![(1, 1, 1)],
+                links_up: vec![1, 2, 3],
+                ..RouterView::default()
+            };
+            change(node, &mut router);
+            (node, router)
+        };
+        let routers: Vec<_> = (1..=3).filter(|node| !self.silent.contains(node)).map(status).collect();
+        Census::new(&routers.iter().map(|(node, router)| (*node, router)).collect(), &[])
     }
 
     #[track_caller]
@@ -380,6 +401,30 @@ fn room_needs_a_majority_and_memory_without_each_zone() {
     assert_eq!(answer(["a", "b", "c"], 490), "Yes, also if a zone fails");
     assert_eq!(answer(["a", "b", "c"], 510), "Not if zone a fails: memory runs short");
     assert_eq!(answer(["a", "b", "b"], 100), "Not if zone b fails: shards lose their majority");
+}
+
+#[test]
+fn a_suspect_replica_is_named_and_leaves_no_room_although_messages_are_in_time() {
+    let scene = Scene::new(60);
+    let census = scene.census(|node, router| router.store.suspects.extend((node == 2).then_some(0)));
+    let cluster = Cluster { census, ..scene.cluster() };
+    let Diagnosis { level, headline, reason, alerts, .. } = diagnose(&cluster);
+    assert_eq!((level, &*headline), (Level::Degraded, "Replicas on node 2 cannot vote"));
+    assert_eq!(reason, "Node 2 has suspect replicas that no leader has cleared yet (shard 0).");
+    assert_eq!((&*alerts[0].name, &*alerts[0].place), ("ThrongReplicasMissing", "node 2"));
+    assert!(room(&cluster).answer.starts_with("Not if node 1 fails: shards lose their majority; node 2 has"));
+}
+
+#[test]
+fn there_is_no_room_if_one_node_has_the_accounts_or_the_files() {
+    let mut scene = Scene::new(0);
+    scene.reports[1].store = Some("a folder".into());
+    assert_eq!(room(&scene.cluster()).answer, "Not if node 2 fails: no other node has its store of files");
+    scene.reports[0].has_database = true;
+    assert_eq!(
+        room(&scene.cluster()).answer,
+        "Not if node 1 fails: no other node has the database of accounts"
+    );
 }
 
 #[test]
