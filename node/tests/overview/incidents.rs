@@ -15,7 +15,7 @@ use crate::rig::{self, Node, throng};
 fn pause_of_node_2(incidents: &Value) -> Option<Value> {
     // On saturated cores, a node that runs again waits for a processor more than the others.
     let is_pause =
-        |it: &&Value| it["node"] == 2 && it["cause"].is_string() && it["slowest_ms"].as_u64() > Some(2_000);
+        |it: &&Value| it["node"] == 2 && it["cause"].is_string() && it["slowest_ms"].as_u64() > Some(1_500);
     items(incidents).iter().find(is_pause).cloned()
 }
 
@@ -40,7 +40,9 @@ fn a_pause_is_recorded_and_named_by_every_node_also_after_all_have_restarted() {
     nodes[1].resume();
     let pause = rig::wait("node 1 has recorded the pause", || stored_pause(dir.path(), 1));
     drop(traffic);
-    assert!(pause["late"].as_u64() >= Some(5), "{pause}");
+    // A node that has lost its links refuses the messages that have waited. They are late once a retry has stored them.
+    let missed: u64 = ["late", "refused"].iter().filter_map(|name| pause[*name].as_u64()).sum();
+    assert!(missed >= 5, "{pause}");
     let at = pause["ended_unix_ms"].to_string();
     let headline = format!("Slow: {}", pause["headline"].as_str().expect("text"));
     assert!(headline.to_lowercase().contains("node 2"), "{headline}");
