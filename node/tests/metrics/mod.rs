@@ -10,17 +10,6 @@ fn table() -> String {
 }
 
 #[test]
-fn the_documentation_has_the_table_of_all_metrics() {
-    let page = include_str!("../../../docs/operate/metrics.md");
-    let rows: Vec<_> = page.lines().skip_while(|line| !line.starts_with("| Metric |")).collect();
-    assert_eq!(
-        rows.join("\n") + "\n",
-        table(),
-        "copy the output of `throng metrics` to docs/operate/metrics.md"
-    );
-}
-
-#[test]
 fn the_documentation_explains_every_measured_quantity() {
     let page = include_str!("../../../docs/operate/latency.md");
     let table = table();

@@ -2,7 +2,7 @@
 //!
 //! ```text
 //!  status, histograms ──► Scrape ──► table: series of each metric ──► text or protobuf
-//!                                    table: names and meanings ─────► `throng metrics`, docs/operate/metrics.md
+//!                                    table: names and meanings ─────► `throng metrics`
 //! ```
 
 mod buckets;

@@ -1,4 +1,4 @@
-//! All metrics of a node. After a change, copy the output of `throng metrics` to `docs/operate/metrics.md`.
+//! All metrics of a node. `throng metrics` prints their table.
 
 use prometheus_client::metrics::MetricType::{Counter, Gauge, Histogram};
 use throng_ops::status::LOST;
