@@ -44,6 +44,7 @@ const GUIDES: &[&[&str]] = &[
     &["docs/use/polling.md"],
     &["docs/use/files.md"],
     &[OPERATIONS, "docs/operate/backups.md"],
+    &[GROWING],
     &["docs/operate/settings.md"],
     &["docs/use/tokens.md"],
     &["docs/use/integrations.md"],
