@@ -54,7 +54,7 @@ impl Log<'_> {
 }
 
 impl Line<'_> {
-    pub(crate) fn to_ms(&self) -> i64 {
+    pub(crate) fn to_ms(self) -> i64 {
         self.from_ms + self.length_ms
     }
 

@@ -255,7 +255,7 @@ impl World {
         let mut config = RouterConfig::new(id, self.shards, EPOCH, [0; 16]);
         config.me = Some(registration(id));
         config.commit_delay = Default::default(); // most tests let no time pass
-        if is_founder {
+        if origin == Origin::Founder {
             let first = Versions { oldest: FIRST_VERSION, newest: FIRST_VERSION };
             let founder = |id: &NodeId| (*id, Registration { speaks: first, ..registration(*id) });
             config.founders = self.founders.iter().map(founder).collect();
