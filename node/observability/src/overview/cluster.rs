@@ -1,12 +1,13 @@
 //! The reports of all nodes at one moment.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
 
 use throng_ops::overview::{Objective, Sample};
 use throng_ops::quorum::Census;
 use throng_ops::status::GatewayView;
 
-use super::limits::RECENT_MS;
+use super::limits::{BEAT_MS, RECENT_MS};
 use super::peers::Member;
 use super::report::{Counts, ShardReport};
 
@@ -63,6 +64,12 @@ impl Cluster {
         self.members.iter().filter(|member| member.silent.is_some())
     }
 
+    /// Returns the nodes that answer if they are fewer than half, and otherwise none.
+    pub(super) fn minority(&self) -> Vec<u64> {
+        let ids: Vec<u64> = self.answering().map(|member| member.id).collect();
+        if 2 * ids.len() < self.members.len() { ids } else { Vec::new() }
+    }
+
     /// Returns the sessions of a node, without those through which the others probe it.
     pub(super) fn sessions_of(&self, member: &Member) -> u64 {
         let probes = self.answering().filter_map(|other| other.report.probes.get(&member.id));
@@ -74,8 +81,26 @@ impl Cluster {
 
     /// Returns the outcomes of the messages of the last 5 minutes.
     pub(super) fn counts(&self) -> Counts {
+        self.counts_during(&(self.now.saturating_sub(RECENT_MS)..=u64::MAX))
+    }
+
+    /// Like [`Self::counts`], but with only the late and refused messages of some beats, and of the unbroken run of such
+    /// messages that leads up to them. The others belong to other incidents.
+    pub(super) fn counts_of(&self, beats: &RangeInclusive<u64>) -> Counts {
+        let all = self.members.iter().flat_map(|member| &member.report.beats);
+        let bad = all.filter(|beat| beat.counts.bad() > 0 || beat.counts.attempts() > 0);
+        let times: BTreeSet<u64> = bad.map(|beat| beat.unix_ms).collect();
+        let mut from = *beats.start();
+        while let Some(earlier) = times.range(from.saturating_sub(BEAT_MS)..from).next() {
+            from = *earlier;
+        }
+        let from = from.max(self.now.saturating_sub(RECENT_MS));
+        Counts { messages: self.counts().messages, ..self.counts_during(&(from..=*beats.end())) }
+    }
+
+    fn counts_during(&self, beats: &RangeInclusive<u64>) -> Counts {
         let mut counts = Counts::default();
-        self.members.iter().for_each(|member| counts += member.report.last(RECENT_MS, self.now).counts);
+        self.members.iter().for_each(|member| counts += member.report.during(beats).counts);
         counts
     }
 

@@ -224,6 +224,7 @@ impl Recorder {
         let now = unix_millis();
         let axis = axis(minutes, now);
         let (memory_bytes, memory_limit_bytes) = sources.memory();
+        let drain = sources.program.drain();
         let mut report = Report {
             cluster: sources.cluster.clone(),
             node: sources.ready.node,
@@ -249,7 +250,10 @@ impl Recorder {
                 .unreached
                 .filter(|(_, since)| now > since + UNREACHED_MS)
                 .map(|(node, _)| node),
-            is_cut_off: sources.program.drain().is_cut_off,
+            reaches_no_leader: sources.router.is_none()
+                && drain.reaches_leader == Some(false)
+                && now > self.started_unix_ms + UNREACHED_MS,
+            is_cut_off: drain.is_cut_off,
             probes: sources.probes.summaries(),
             samples: state.samples.of_range(axis, now),
             slow_probes: state.slow_probes.of_range(axis, now),

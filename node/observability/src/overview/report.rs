@@ -51,6 +51,8 @@ pub(super) struct Report {
     pub(super) is_cut_off: bool,
     /// A node that leads a shard, but that the gateway of this one has not reached for some seconds.
     pub(super) unreached_leader: Option<u64>,
+    /// Whether it is a separate gateway that reaches the leader of no shard, although it has had time to connect.
+    pub(super) reaches_no_leader: bool,
     /// What its probes have seen, by the id of the probed node.
     pub(super) probes: BTreeMap<u64, Summary>,
     /// `None` without the router role, and until the router loop has been asked.

@@ -35,8 +35,11 @@ pub struct Incident {
     pub stages: Vec<String>,
     pub node: Option<u64>,
     pub cause: Option<Cause>,
-    /// When this diagnosis was made. Its reason and the three counts cover the 5 minutes before.
+    /// When this diagnosis was made. `messages` covers the 5 minutes before, and `late` and `refused` the part of them in
+    /// which the incident lasted.
     pub judged_unix_ms: u64,
+    /// The nodes that answered, if they were fewer than half. They may have been the ones that were cut off.
+    pub minority: Vec<u64>,
     /// Messages that were acknowledged.
     pub messages: u64,
     /// Those of them that took longer than the objective.

@@ -61,7 +61,9 @@ impl Past {
         let worst = in_headline.max_by_key(|(place, it)| {
             let is_exact = distance(it) <= EXACT_MS;
             let is_outage = is_exact && it.level == Level::Down;
-            let is_serious = is_exact && it.slowest_ms >= slowest_ms / SERIOUS_DIVISOR;
+            // Messages that are refused at once have not waited.
+            let is_refusing = it.level == Level::Slow && it.refused > 0;
+            let is_serious = is_exact && (is_refusing || it.slowest_ms >= slowest_ms / SERIOUS_DIVISOR);
             (distance(it) <= NEAR_MS, is_outage, is_serious, it.slowest_ms, it.level, Reverse(*place))
         });
         let incident = worst.map(|(place, _)| place).map(|place| nearby.remove(place));
@@ -134,6 +136,7 @@ mod tests {
             incident("pause", Level::Slow, [630, 627], 3_000),
             incident("outage", Level::Down, [650, 645], 0),
             incident("failover", Level::Slow, [661, 660], 700),
+            Incident { refused: 36, ..incident("refusals", Level::Slow, [690, 675], 0) },
             incident("certificate", Level::Degraded, [7_200, 500], 0),
         ];
         Past::find(
@@ -150,8 +153,9 @@ mod tests {
         assert_eq!(headline("6m ago").as_deref(), Some("pause"));
         assert_eq!(headline("646s ago").as_deref(), Some("outage"));
         assert_eq!(headline("11m ago").as_deref(), Some("failover"));
+        assert_eq!(headline("680s ago").as_deref(), Some("refusals"));
         assert_eq!(headline("now"), None);
-        assert_eq!(find("now").expect("in the past").nearby.len(), 5);
+        assert_eq!(find("now").expect("in the past").nearby.len(), 6);
     }
 
     #[test]

@@ -10,9 +10,14 @@ use crate::overview::peers::Member;
 /// Returns the verdict if only separate gateways answer, and none of them reaches the leaders.
 pub(super) fn stranded(cluster: &Cluster) -> Option<Diagnosis> {
     let is_stranded = |Member { report, .. }: &Member| {
-        report.router.is_none() && (report.is_cut_off || report.unreached_leader.is_some())
+        report.router.is_none()
+            && (report.is_cut_off || report.unreached_leader.is_some() || report.reaches_no_leader)
     };
-    let clause = missing(cluster).filter(|_| cluster.answering().all(is_stranded))?;
+    // A gateway that has started during an outage knows no node that it could miss.
+    let is_leaderless = cluster.answering().all(|member| member.report.reaches_no_leader);
+    let clause = missing(cluster)
+        .or_else(|| is_leaderless.then(|| "No leader of any shard can be reached".to_owned()))
+        .filter(|_| cluster.answering().all(is_stranded))?;
     Some(verdict(Level::Down, "No gateway reaches all shards", [Some(clause + ".")]))
 }
 

@@ -21,9 +21,11 @@ use throng_ops::overview::incidents::Incident;
 use throng_ops::overview::{Cause, Diagnosis, Level};
 use throng_runtime::latency::Stage;
 
-use self::slow::{Episode, slow};
+use self::slow::slow;
+use self::stretch::WINDOW_MS;
 use super::cluster::Cluster;
 use super::limits::DISK_MAX;
+use super::report::Counts;
 
 /// Messages are slow if they use the error budget this many times too fast.
 const BURN: f64 = 6.0;
@@ -56,8 +58,8 @@ pub(super) fn is_degraded(cluster: &Cluster) -> bool {
 
 /// Returns a record of each fault of the present, and of each recent time in which messages were slow.
 pub(super) fn incidents(cluster: &Cluster) -> Vec<Incident> {
-    let counts = cluster.counts();
-    let record = |Diagnosis { level, headline, reason, stages, node, cause, .. }| Incident {
+    let minority = cluster.minority();
+    let record = |Diagnosis { level, headline, reason, stages, node, cause, .. }, counts: Counts| Incident {
         began_unix_ms: cluster.now,
         ended_unix_ms: cluster.now,
         is_ongoing: true,
@@ -68,22 +70,36 @@ pub(super) fn incidents(cluster: &Cluster) -> Vec<Incident> {
         node,
         cause,
         judged_unix_ms: cluster.now,
+        minority: minority.clone(),
         messages: counts.messages,
         late: counts.late,
         refused: counts.unstored(),
         slowest_ms: 0,
     };
-    let mut faults: Vec<_> = verdicts(cluster, clients::suffering).map(record).collect();
+    let present = cluster.counts_of(&(cluster.now.saturating_sub(WINDOW_MS)..=u64::MAX));
+    let mut faults: Vec<_> =
+        verdicts(cluster, clients::suffering).map(|fault| record(fault, present)).collect();
     if faults.first().is_some_and(|first| first.level == Level::Down) {
         faults.truncate(1); // the others are mostly its effects
     }
-    let episodes =
-        slow::episodes(cluster).into_iter().map(|Episode { diagnosis, span, slowest_ms, .. }| Incident {
-            began_unix_ms: *span.start(),
-            ended_unix_ms: *span.end(),
-            slowest_ms: slowest_ms as u64,
-            ..record(diagnosis)
-        });
+    // Replicas that cannot vote are an effect of another fault of their node, unless it has lost data.
+    if let Some(effect) = replicas::missing(cluster).filter(|_| replicas::losses(cluster).is_none())
+        && faults.iter().find(|it| it.node == effect.node).is_some_and(|it| it.headline != effect.headline)
+    {
+        faults.retain(|fault| fault.headline != effect.headline);
+    }
+    let mut episodes = slow::episodes(cluster);
+    // A node that is cut off would blame every other node for its silence.
+    episodes.retain(|episode| minority.is_empty() || episode.diagnosis.cause != Some(Cause::Silent));
+    let episodes = episodes.into_iter().map(|episode| {
+        let counts = cluster.counts_of(&episode.beats());
+        Incident {
+            began_unix_ms: *episode.span.start(),
+            ended_unix_ms: *episode.span.end(),
+            slowest_ms: episode.slowest_ms as u64,
+            ..record(episode.verdict(cluster, counts), counts)
+        }
+    });
     faults.into_iter().chain(episodes).collect()
 }
 
@@ -169,6 +185,7 @@ fn down(cluster: &Cluster) -> Option<Diagnosis> {
         Some(format!("{down} of {all} shards have no leader.")),
         (unseen > 0).then(|| format!("Of {unseen} more, no replica answers.")),
         missing(cluster).map(|clause| clause + "."),
+        replicas::losses(cluster),
         disk::full(cluster).map(|full| full.headline + "."),
         Some("Clients keep their messages and retry.".to_owned()),
     ];
@@ -218,9 +235,12 @@ fn ok(cluster: &Cluster) -> Diagnosis {
     verdict(level, headline, sentences.into_iter().chain(drains))
 }
 
-/// Says how many messages have missed the objective, if any.
+/// Says how many messages of the last 5 minutes have missed the objective, if any.
 fn missed(cluster: &Cluster) -> Option<String> {
-    let counts = cluster.counts();
+    missed_among(cluster, cluster.counts())
+}
+
+fn missed_among(cluster: &Cluster, counts: Counts) -> Option<String> {
     let ms = cluster.objective.ms;
     let late = counts.late;
     let refused = counts.unstored();

@@ -11,7 +11,14 @@ const NAMED_MAX: usize = 3;
 
 /// Returns the verdict if a node has lost data. Such a node knows no leader at first, which is not the network's fault.
 pub(super) fn lost(cluster: &Cluster) -> Option<Diagnosis> {
-    missing(cluster).filter(|_| cluster.census.missing().iter().any(|missing| missing.fault.is_loss()))
+    losses(cluster).and_then(|_| missing(cluster))
+}
+
+/// Names the nodes that have lost data, if any.
+pub(super) fn losses(cluster: &Cluster) -> Option<String> {
+    let mut faults = cluster.census.missing();
+    faults.retain(|missing| missing.fault.is_loss());
+    describe(&faults)
 }
 
 /// Returns the verdict if replicas cannot vote. Other rules name a node that does not answer, or whose router loop hangs.
@@ -19,12 +26,17 @@ pub(super) fn missing(cluster: &Cluster) -> Option<Diagnosis> {
     let mut faults = cluster.census.missing();
     faults.retain(|missing| missing.fault != Fault::Silent);
     let node = faults.first()?.node;
+    let verdict =
+        verdict(Level::Degraded, &format!("Replicas on node {node} cannot vote"), [describe(&faults)]);
+    Some(Diagnosis { node: Some(node), ..verdict })
+}
+
+fn describe(faults: &[Missing]) -> Option<String> {
     let sentence = |missing: &Missing| {
         let mut text = format!("{missing}.");
         text[..1].make_ascii_uppercase();
-        Some(text)
+        text
     };
-    let sentences = faults.iter().take(NAMED_MAX).map(sentence);
-    let verdict = verdict(Level::Degraded, &format!("Replicas on node {node} cannot vote"), sentences);
-    Some(Diagnosis { node: Some(node), ..verdict })
+    let sentences: Vec<String> = faults.iter().take(NAMED_MAX).map(sentence).collect();
+    (!sentences.is_empty()).then(|| sentences.join(" "))
 }

@@ -8,9 +8,10 @@ use throng_runtime::latency::Stage;
 use super::blame::{Blame, blame};
 use super::failover::Failover;
 use super::stretch::{Stretch, WINDOW_MS};
-use super::{BAD_MIN, cause, disk, is_burning, missed, missing, names, text, verdict};
+use super::{BAD_MIN, cause, disk, is_burning, missed_among, missing, names, text, verdict};
 use crate::overview::cluster::Cluster;
 use crate::overview::limits::{BEAT_MS, PRESENT_MS, RECENT_MS};
+use crate::overview::report::Counts;
 use crate::overview::totals::is_covered;
 
 /// Stretches before the newest one are explained for this long, which is several turns of the recording node.
@@ -18,7 +19,7 @@ const EARLIER_MS: u64 = 90_000;
 
 /// A time in which messages were late or refused.
 pub(super) struct Episode {
-    /// It says nothing that depends on the time at which it is read.
+    /// It has no counts, and says nothing that depends on the time at which it is read.
     pub(super) diagnosis: Diagnosis,
     /// When its worst messages waited, Unix milliseconds.
     pub(super) span: RangeInclusive<u64>,
@@ -27,10 +28,25 @@ pub(super) struct Episode {
     last_unix_ms: u64,
 }
 
+impl Episode {
+    /// Returns the start times of the beats that cover it. Loops publish their counts up to a second late.
+    pub(super) fn beats(&self) -> RangeInclusive<u64> {
+        self.span.start().saturating_sub(BEAT_MS)..=self.last_unix_ms.saturating_add(BEAT_MS)
+    }
+
+    /// Returns its diagnosis, whose reason begins with these counts.
+    pub(super) fn verdict(&self, cluster: &Cluster, counts: Counts) -> Diagnosis {
+        let missed = missed_among(cluster, counts).unwrap_or_default();
+        let reason = format!("{missed} {}", self.diagnosis.reason).trim().to_owned();
+        Diagnosis { reason, ..self.diagnosis.clone() }
+    }
+}
+
 /// Returns the verdict on the newest episode, and whether that is over.
 pub(super) fn slow(cluster: &Cluster) -> Option<(Diagnosis, bool)> {
-    let Episode { mut diagnosis, last_unix_ms, .. } = newest(&samples(cluster), cluster)?;
-    let age = cluster.now.saturating_sub(last_unix_ms);
+    let episode = newest(&samples(cluster), cluster)?;
+    let mut diagnosis = episode.verdict(cluster, cluster.counts());
+    let age = cluster.now.saturating_sub(episode.last_unix_ms);
     let is_over = age > PRESENT_MS;
     let sentences = [
         is_over.then(|| format!(" That was {} ago.", text::duration(age as f64))),
@@ -117,7 +133,7 @@ fn explain(cluster: &Cluster, stretch: &Stretch, blame: Blame) -> Option<Episode
     };
     let evidence =
         finding.map(|finding| finding.sentence).or_else(|| cause::shared(cluster, &stretch.beats()));
-    let verdict = verdict(Level::Slow, &headline, [missed(cluster), evidence]);
+    let verdict = verdict(Level::Slow, &headline, [evidence]);
     Some(Episode {
         diagnosis: Diagnosis { stages: names(&stages), node, cause, ..verdict },
         span: stretch.span(),
@@ -137,13 +153,13 @@ fn counted(cluster: &Cluster) -> Option<Episode> {
     let last_unix_ms = *run.last()?;
     let span = run[0]..=last_unix_ms.saturating_add(BEAT_MS).min(cluster.now).max(run[0]);
     let diagnosis = match cluster.members.iter().find(|member| member.report.during(&span).is_disk_full) {
-        Some(member) => disk::about(member, Level::Slow, [missed(cluster), Some(disk::evidence(member))]),
+        Some(member) => disk::about(member, Level::Slow, [Some(disk::evidence(member))]),
         None => {
             let counts = cluster.counts();
             let is_over = cluster.now.saturating_sub(last_unix_ms) > PRESENT_MS;
             let verb = if is_over { "were" } else { "are" };
             let what = if counts.unstored() > counts.late { "refused" } else { "late" };
-            verdict(Level::Slow, &format!("Messages {verb} {what}"), [missed(cluster)])
+            verdict(Level::Slow, &format!("Messages {verb} {what}"), [])
         }
     };
     Some(Episode { diagnosis, span, slowest_ms: 0.0, last_unix_ms })

@@ -570,3 +570,60 @@ fn a_later_silence_is_not_the_cause_of_an_earlier_incident() {
     assert!(causes.contains(&(Level::Slow, Some(Cause::Disk))), "{causes:?}");
     assert!(!causes.contains(&(Level::Slow, Some(Cause::Silent))), "{causes:?}");
 }
+
+#[test]
+fn a_record_counts_only_the_messages_of_its_own_time() {
+    let scene = paused(Scene::new(60), 20).symptom(45..60, 3, |beat| beat.counts.refused = 30);
+    let found = incidents(&scene.cluster());
+    let pause = found.iter().find(|incident| incident.cause == Some(Cause::Paused)).expect("recorded");
+    assert_eq!((pause.late, pause.refused), (30, 0));
+    assert!(pause.reason.starts_with("30 of 5400 messages (0.6 %) took longer"), "{pause:?}");
+    let lasting = incidents(&paused(Scene::new(90), 20).slow_disk(50..90).cluster());
+    assert_eq!((lasting[0].cause, lasting[0].late), (Some(Cause::Disk), 40 * 30));
+}
+
+#[test]
+fn a_minority_marks_its_records_and_blames_no_delay_on_the_silence_of_others() {
+    let is_chosen = |sample: &Sample| (sample.gateway, sample.leader) == (3, 1);
+    let scene = || Scene::new(60).delay(20..21, Stage::Link, 1_500.0, is_chosen).silence(2);
+    let records = |scene: Scene| {
+        Vec::from_iter(incidents(&scene.cluster()).into_iter().map(|it| (it.level, it.minority)))
+    };
+    assert!(records(scene()).contains(&(Level::Slow, Vec::new())));
+    assert_eq!(records(scene().silence(1)), [(Level::Unknown, vec![3])]);
+}
+
+#[test]
+fn an_outage_names_the_nodes_that_have_lost_data() {
+    let mut scene = Scene::new(60);
+    for report in &mut scene.reports {
+        report.router.as_mut().expect("a router").shards[0].is_available = false;
+    }
+    let census = scene.census(|node, router| router.store.suspects.extend((node > 1).then_some(0)));
+    let found = incidents(&Cluster { census, ..scene.cluster() });
+    let [Incident { level: Level::Down, reason, .. }] = &found[..] else { panic!("{found:?}") };
+    assert!(reason.contains("Node 2 has suspect") && reason.contains("Node 3 has suspect"), "{reason}");
+}
+
+#[test]
+fn a_gateway_that_has_started_during_an_outage_says_down() {
+    let mut scene = Scene::new(0);
+    scene.reports.truncate(1);
+    scene.reports[0].router = None;
+    assert_eq!(diagnose(&scene.cluster()).level, Level::Ok);
+    scene.reports[0].reaches_no_leader = true;
+    scene.says(Level::Down, "No gateway reaches all shards", None);
+}
+
+#[test]
+fn replicas_that_cannot_vote_have_no_record_next_to_their_cause() {
+    let headlines = |scene: &Scene| {
+        let census =
+            scene.census(|node, router| router.links_up.retain(|other| (node == 3) == (*other == 3)));
+        Vec::from_iter(incidents(&Cluster { census, ..scene.cluster() }).into_iter().map(|it| it.headline))
+    };
+    let mut scene = Scene::new(60);
+    assert_eq!(headlines(&scene), ["Replicas on node 3 cannot vote"]);
+    scene.reports[2].is_cut_off = true;
+    assert_eq!(headlines(&scene), ["Node 3 is cut off"]);
+}

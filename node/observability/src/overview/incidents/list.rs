@@ -80,7 +80,7 @@ fn letters(text: &str) -> impl Iterator<Item = char> {
     text.chars().filter(|character| character.is_alphabetic())
 }
 
-/// Returns the time of both, with the verdict of the worst moment, or else the newest.
+/// Returns the time of both, with the verdict of a majority, then that of the worst moment, or else the newest.
 fn unite(one: Incident, other: Incident) -> Incident {
     let began_unix_ms = one.began_unix_ms.min(other.began_unix_ms);
     let ended_unix_ms = one.ended_unix_ms.max(other.ended_unix_ms);
@@ -89,7 +89,7 @@ fn unite(one: Incident, other: Incident) -> Incident {
         let is_timely = incident.judged_unix_ms <= ended_unix_ms.saturating_add(FINAL_AFTER_MS);
         let bad =
             if incident.level == Level::Slow { incident.late.saturating_add(incident.refused) } else { 0 };
-        (is_timely, incident.level, bad, incident.judged_unix_ms)
+        (incident.minority.is_empty(), is_timely, incident.level, bad, incident.judged_unix_ms)
     };
     Incident { began_unix_ms, ended_unix_ms, slowest_ms, ..std::cmp::max_by_key(one, other, preference) }
 }
@@ -98,6 +98,11 @@ fn unite(one: Incident, other: Incident) -> Incident {
 fn explains(better: &Incident, other: &Incident) -> bool {
     let is_within = other.began_unix_ms.saturating_add(SLACK_MS) >= better.began_unix_ms
         && other.ended_unix_ms <= better.ended_unix_ms.saturating_add(SLACK_MS);
+    // To a node that is cut off, all others seem to have failed.
+    let is_cut_off = |node: u64| other.minority.contains(&node) && better.cause == Some(Cause::Silent);
+    if better.minority.is_empty() && better.node.is_some_and(is_cut_off) {
+        return is_within;
+    }
     let is_same_node = better.node == other.node;
     is_within
         && match (better.level, other.level) {
@@ -185,6 +190,25 @@ mod tests {
         let other = state(120, "Node 2 is cut off");
         let found = merged(&[full(100, 81), full(115, 82), other.clone(), full(130, 83)]);
         assert_eq!(found, [Incident { began_unix_ms: 100_000, ..full(130, 83) }, other]);
+    }
+
+    #[test]
+    fn the_view_of_a_minority_counts_only_if_no_majority_has_seen_better() {
+        let down = |second, reason: &str| Incident {
+            level: Level::Down,
+            node: None,
+            reason: reason.to_owned(),
+            ..state(second, "Some messages cannot be stored")
+        };
+        let of_majority = down(100, "Node 2 does not answer.");
+        let of_minority = Incident { minority: vec![2], ..down(110, "Nodes 1 and 3 do not answer.") };
+        let found = merged(&[of_majority.clone(), of_minority.clone()]);
+        assert_eq!(found, [Incident { ended_unix_ms: 110_000, ..of_majority }]);
+
+        let silent = Incident { cause: Some(Cause::Silent), ..state(105, "Node 2 does not answer") };
+        let of_survivor = Incident { minority: vec![1], ..down(110, "Nodes 2 and 3 do not answer.") };
+        assert_eq!(merged(&[silent.clone(), of_survivor.clone()]), [silent.clone(), of_survivor]);
+        assert_eq!(merged(&[silent.clone(), of_minority]), [silent]);
     }
 
     #[test]
