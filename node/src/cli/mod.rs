@@ -584,9 +584,12 @@ pub(crate) struct HoldArgs {
 /// Arguments of `throng clear-suspects`.
 #[derive(Clone, Debug, Args)]
 pub(crate) struct ClearSuspectsArgs {
-    /// The node that holds the suspect replicas.
+    /// Operations address of the node that holds the suspect replicas.
+    #[arg(long, value_name = "ADDR", default_value = "127.0.0.1:4402", value_parser = ops_address)]
+    pub(crate) ops: SocketAddr,
+    /// The operator token.
     #[command(flatten)]
-    pub(crate) ops: ClusterOpsArgs,
+    pub(crate) operator: OperatorArgs,
     /// Confirm. Messages that the replicas have lost cannot be recovered afterwards.
     #[arg(long)]
     pub(crate) yes: bool,

@@ -1,7 +1,10 @@
 //! `throng hold` and `throng clear-suspects`.
 
+use std::net::SocketAddr;
+
 use throng_ops::client;
 use throng_ops::client::OPERATE_TIMEOUT;
+use throng_ops::members::NodeView;
 use throng_runtime::{out, outln};
 use throng_wire::ChannelId;
 
@@ -54,13 +57,22 @@ async fn channel(args: &HoldArgs) -> Result<ChannelId, Failure> {
 /// `throng clear-suspects`: lists the suspect replicas of a node and, with `--yes`, trusts them again.
 ///
 /// # Errors
-/// [`Failure::Config`] without `--yes`, [`Failure::Runtime`] if the node does not answer.
+/// [`Failure::Config`] without `--yes`, [`Failure::Runtime`] if the node does not answer, or if only other nodes have
+/// suspect replicas.
 pub(crate) fn clear_suspects(args: &ClearSuspectsArgs) -> Result<(), Failure> {
-    let ops = args.ops.ops;
+    let ops = args.ops;
     let status = client::status(ops)?;
     let suspects = status.router.map(|router| router.store.suspects).unwrap_or_default();
     if suspects.is_empty() {
-        outln!("node {} has no suspect replicas", status.ready.node);
+        let node = status.ready.node;
+        let others = holders_of_suspects(ops, &status.cluster);
+        if !others.is_empty() {
+            return Err(Failure::Runtime(format!(
+                "node {node} has no suspect replicas, and this command acts only on the node in --ops. They are on {}",
+                others.join(" and ")
+            )));
+        }
+        outln!("node {node} has no suspect replicas");
         return Ok(());
     }
     let lines: Vec<_> = suspects.iter().map(ToString::to_string).collect();
@@ -73,7 +85,19 @@ pub(crate) fn clear_suspects(args: &ClearSuspectsArgs) -> Result<(), Failure> {
             status.ready.node
         )));
     }
-    let operator = Operator::find(&args.ops.operator, ops)?;
+    let operator = Operator::find(&args.operator, ops)?;
     out!("{}", operator.post(ops, "/clear-suspects", &lines.join("\n"), OPERATE_TIMEOUT + OPERATE_TIMEOUT)?);
     Ok(())
+}
+
+/// Names the members that answer and have suspect replicas, with their operations addresses.
+fn holders_of_suspects(ops: SocketAddr, cluster: &str) -> Vec<String> {
+    let members = client::cluster(ops).map(|view| view.nodes).unwrap_or_default();
+    let holder = |member: &NodeView| {
+        let address = member.ops_address()?;
+        let status = client::status(address).ok().filter(|status| status.cluster == cluster)?;
+        let has_suspects = !status.router?.store.suspects.is_empty();
+        has_suspects.then(|| format!("node {} ({address})", status.ready.node))
+    };
+    members.iter().filter(|member| member.state != "gone").filter_map(holder).collect()
 }

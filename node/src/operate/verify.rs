@@ -152,7 +152,7 @@ fn show_missing(census: &Census) -> Vec<String> {
     if !silent.is_empty() {
         let nodes: Vec<String> = silent.iter().map(|missing| missing.node.to_string()).collect();
         failures.push(format!(
-            "the replicas on node {} were not compared; list the operations addresses of all nodes with --ops",
+            "the replicas on node {} were not compared, because it does not answer; if it runs, add an operations address that reaches it to --ops",
             nodes.join(" and ")
         ));
     }
