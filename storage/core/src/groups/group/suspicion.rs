@@ -68,6 +68,8 @@ pub(super) struct Suspicion {
     /// Identifies everything sent since this replica last became a suspect. It is not 0 and has at most 63 bits. It lacks
     /// [`HAS_LOG`] if the replica knows that it has lost its whole log.
     life: u64,
+    /// Whether the replica may have voted before. A term that it only learns from a rejection does not change this.
+    has_voted: bool,
     /// Whether the suspicion is recorded in the log.
     is_noted: bool,
     /// Ticks since the replica last asked to be cleared.
@@ -126,9 +128,11 @@ impl Group {
         }
         self.clearances.suspects += 1;
         let mut rng = Rng::new(self.kit.life).fork(u64::from(self.shard.0)).fork(self.clearances.suspects);
-        let has_log = !self.kit.config.has_lost_disk || self.last_index() > 0;
+        // A founder that has lost its disk may not know it, but then has only fresh replicas of the later groups.
+        let is_lost = self.kit.config.has_lost_disk || self.standing == Standing::Fresh;
+        let has_log = !is_lost || self.last_index() > 0;
         let life = (rng.fork(self.kit.config.node.0).next_u64() >> 2 | 1) << 1 | u64::from(has_log);
-        self.suspicion = Some(Suspicion { life, is_noted, elapsed: 0 });
+        self.suspicion = Some(Suspicion { life, has_voted: self.raw.raft.term > 0, is_noted, elapsed: 0 });
         self.lineage.change = Some(SuspicionChange::Suspected);
         self.touched();
     }
@@ -196,13 +200,14 @@ impl Group {
     /// Adjusts a message to what this replica may have lost, and learns from it how much that is.
     pub(super) fn read_as_suspect(&mut self, message: &mut RaftMessage) {
         let Some(suspicion) = &mut self.suspicion else { return };
+        suspicion.has_voted |= self.raw.raft.vote != INVALID_ID;
         match convert::message_kind(message.kind) {
             // The commit index relies on acknowledgements from before the loss. The rest of the heartbeat is true, and
             // may be the only way to find the leader: a replica without a log knows no members that it could ask.
             Some(MessageType::MsgHeartbeat) if !is_planted(Bug::SuspectIgnoresLeader) => message.commit = 0,
-            // The first leader needed the votes of all founders, so a replica that has seen no term has forgotten one.
+            // The first leader needed the votes of all founders, so a replica that knows of no vote has forgotten one.
             Some(MessageType::MsgRequestPreVote)
-                if message.index > 0 && self.raw.raft.term == 0 && self.standing == Standing::Member =>
+                if message.index > 0 && !suspicion.has_voted && self.standing == Standing::Member =>
             {
                 suspicion.life &= !HAS_LOG;
             }
