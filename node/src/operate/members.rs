@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, ensure};
 use throng_ops::client;
 use throng_ops::members::{COMMAND_TIMEOUT, Change, ClusterView, NodeView, POLL_EVERY, UNAVAILABLE_MAX};
-use throng_ops::status::Status;
+use throng_ops::status::{BUSY_DISK, Status};
 use throng_runtime::{out, outln};
 
 use crate::cli::{
@@ -159,6 +159,7 @@ pub(crate) fn leave(args: &ClusterLeaveArgs) -> Result<(), Failure> {
     let operator = Operator::find(&args.ops.operator, ops)?;
     await_leaders(ops)?;
     await_receivers(ops, &nodes, None)?;
+    check_room(ops, &nodes)?;
     let (before, after) = client::cluster(ops)?.replicas_without(&nodes);
     if after < before && (1..REPLICAS_SAFE).contains(&after) && !args.yes {
         confirm(&warning(&nodes, before, after))?;
@@ -201,6 +202,21 @@ fn await_receivers(ops: SocketAddr, leaving: &[u64], staying: Option<u64>) -> Re
                 )));
             }
         }
+    }
+}
+
+/// Refuses to move the shards of leaving nodes onto a node whose disk is full.
+fn check_room(ops: SocketAddr, leaving: &[u64]) -> Result<(), Failure> {
+    let stays = |it: &NodeView| it.state == "active" && !leaving.contains(&it.node);
+    let is_full = |it: &NodeView| {
+        let router = status_of(it).ok().and_then(|status| status.router);
+        router.is_some_and(|router| router.busy.iter().any(|reason| reason == BUSY_DISK))
+    };
+    match client::cluster(ops)?.nodes.into_iter().filter(stays).find(is_full) {
+        None => Ok(()),
+        Some(NodeView { node, .. }) => Err(Failure::Runtime(format!(
+            "nothing was changed, because node {node} has a full disk and would receive shards; make room on it first"
+        ))),
     }
 }
 
