@@ -11,17 +11,17 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
-use throng_rig::process::status_of;
+use throng_rig::process::{Process, status_of};
 use throng_rig::tally::Tally;
 use throng_rig::{file, http};
 
 use super::cluster::{Cluster, GROUPS, NODES};
 use super::end::end;
-use super::load::{Load, Plan};
+use super::load::{END_MAX, Load, Plan};
 use super::{Extent, Programs, Rng};
 
 /// A light load, for as long as a step takes.
-const PLAN: Plan = Plan { pairs: 200, messages: 30_000, rate: 100, copies: (1, 2) };
+const PLAN: Plan = Plan { pairs: 1_000, messages: 30_000, rate: 100, copies: (1, 2) };
 
 /// Each session is in 24 groups with all others, and a few of these messages fill its queue.
 const BURST: &str = r#"
@@ -106,10 +106,11 @@ fn step(
     fs::remove_dir_all(&cluster.nodes[victim].data).context("cannot empty a disk")?;
     let emptied = Instant::now();
     cluster.spawn(victim)?;
-    let is_burst_good = burst(cluster, programs, asked)?;
+    let mut burst = Process::start(&mut burst(cluster, programs, asked)?)?;
     cluster.wait_healthy()?;
     http::settle(cluster.nodes[victim].ops.parse()?)?;
     let healing = emptied.elapsed();
+    let is_burst_good = burst.wait_within(END_MAX)?.success();
     if let Some(leaver) = leaver {
         cluster.operate(asked, &["leave", &(leaver + 1).to_string()])?;
         cluster.stop(leaver)?;
@@ -145,13 +146,14 @@ fn begin_change(cluster: &mut Cluster, asked: usize, change: Change, leaver: Opt
     commands.iter().try_for_each(|command| cluster.post(asked, "/cluster", &command.to_string()).map(drop))
 }
 
-/// Sends [`BURST`] through one node. Returns whether every session has received every message.
-fn burst(cluster: &Cluster, programs: &Programs, node: usize) -> Result<bool> {
+/// Returns a command that sends [`BURST`] through one node, and fails unless every session receives every message.
+fn burst(cluster: &Cluster, programs: &Programs, node: usize) -> Result<Command> {
     let profile = cluster.folder.join("burst.toml");
     file::write(&profile, BURST)?;
     let mut command = Command::new(&programs.loadgen);
     command.args(["run", "profile", "--quiet", "--warmup", "0s", "--duration", "400ms", "--drain", "60s"]);
     // A run that is void for its own delay would hide missing deliveries.
     command.args(["--lag-max", "60s"]);
-    Ok(status_of(command.arg(profile).args(cluster.target(node)))?.success())
+    command.arg(profile).args(cluster.target(node));
+    Ok(command)
 }
