@@ -46,9 +46,9 @@ class CompleteRuns(WithNode):
         opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
         with opener.open(url, timeout=WAIT_SECONDS_MAX) as answer, open(node, "wb") as file:
             file.write(answer.read())
-        expected = independent(log, node, log)
+        expected = independent(log, node)
         self.assertLessEqual({"ack", "loop_delay.router"}, set(expected))
-        self.assertEqual(without_means(merge(log, node, log, "--out", merged)), expected)
+        self.assertEqual(without_means(merge(log, node, log, "--out", merged)), expected, "each log once")
         self.assertEqual(independent(merged), expected)
 
         with open(merged, "w", encoding="utf-8") as file:

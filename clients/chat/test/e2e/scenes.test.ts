@@ -385,7 +385,7 @@ scenario("a login may end while older messages are loading", false, async () => 
   await open(page, "bob");
   await log(page).getByText("note 200").waitFor();
   let isAsked = false;
-  server.intercept = (frame) => frame.name === "FETCH" && frame.channel === bob.id && (isAsked = true);
+  server.intercept = (frame) => frame.name === "HISTORY" && frame.channel === bob.id && (isAsked = true);
   await untilIs(
     () => log(page).evaluate((box) => void (box.scrollTop = 0)),
     () => isAsked,
