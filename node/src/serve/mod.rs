@@ -41,7 +41,7 @@ use self::roles::gateways::GatewayRole;
 use self::roles::http::HttpRole;
 use self::roles::push::PushRelay;
 use self::roles::router::RouterRole;
-use self::roles::{acme, claim, discovery, gateways, unused_accounts};
+use self::roles::{absent, acme, claim, discovery, gateways, unused_accounts};
 use self::start::clock::ClockWatch;
 use self::start::facts::ClusterFacts;
 use self::start::links::Remote;
@@ -119,8 +119,10 @@ pub(crate) fn run(args: &ServeArgs, chat_app: StaticFiles) -> Result<(), Failure
 /// Replaces this process with a new run of the same command. It returns only if that fails.
 fn restart(reason: &str) -> Failure {
     tracing::warn!("{reason}; starting again");
-    let run = |program| Command::new(program).args(std::env::args_os().skip(1)).exec();
-    Failure::runtime(reason, std::env::current_exe().map_or_else(|error| error, run))
+    // By the name that it was started with, because an upgrade may have replaced the file.
+    let mut words = std::env::args_os();
+    let error = Command::new(words.next().unwrap_or_default()).args(words).exec();
+    Failure::runtime(format!("{reason}, but this node cannot start again"), error)
 }
 
 async fn serve(
@@ -148,6 +150,9 @@ async fn serve(
         let [interrupt, terminate, _] = &mut signals;
         tokio::select! {
             restored = ops::restore::wait(config, certificates.tls(), listener, access) => restored?,
+            () = absent::restored_already(config, certificates.tls()) => {
+                return Err(Failure::Restart("this node's cluster has been restored already".into()));
+            }
             _ = interrupt.recv() => return Ok(()),
             _ = terminate.recv() => return Ok(()),
         }
@@ -159,9 +164,16 @@ async fn serve(
     // A gateway may wait for a router indefinitely, and has nothing to shut down until then.
     let is_gateway_only = !config.router;
     let [interrupt, terminate, _] = &mut signals;
-    let starting = ops::listener::serve(early, certificates.tls(), ops::while_starting(), pending());
+    let mut starting =
+        Box::pin(ops::listener::serve(early, certificates.tls(), ops::while_starting(), pending()));
+    let former = tokio::select! {
+        former = absent::await_cluster(config, certificates.tls()) => former?,
+        _ = interrupt.recv() => return Ok(()),
+        _ = terminate.recv() => return Ok(()),
+        () = &mut starting => unreachable!("it was given no end"),
+    };
     let mut node = tokio::select! {
-        node = Node::start(config, certificates.tls(), ops_address, chat_app) => node?,
+        node = Node::start(config, certificates.tls(), former, ops_address, chat_app) => node?,
         _ = interrupt.recv(), if is_gateway_only => return Ok(()),
         _ = terminate.recv(), if is_gateway_only => return Ok(()),
         () = starting, if is_gateway_only => unreachable!("it was given no end"),
@@ -248,6 +260,7 @@ impl Node {
     pub(crate) async fn start(
         config: &mut Config,
         tls: Option<PeerTls>,
+        former: Option<join::Enrolled>,
         ops: SocketAddr,
         chat_app: StaticFiles,
     ) -> Result<Self, Failure> {
@@ -258,7 +271,7 @@ impl Node {
         let ports = config.gateway.then(|| gateways::bind(config)).transpose()?;
         let client = ports.as_ref().and_then(gateways::Ports::address);
         let mut router =
-            config.router.then(|| RouterRole::start(config, tls.clone(), client, ops)).transpose()?;
+            config.router.then(|| RouterRole::start(config, tls.clone(), former, client, ops)).transpose()?;
         let config = &*config;
         let own = router.as_ref().map(|router| (router.facts().clone(), links::other_nodes(config)));
         let (cluster, remote) = own.or(discovered).expect("a node has a router or has found one");

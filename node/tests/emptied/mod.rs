@@ -2,7 +2,7 @@
 
 mod site;
 
-use self::site::Site;
+use self::site::{Site, Start};
 use crate::rig::{Node, run, wait};
 use crate::{assert_refused, path};
 
@@ -81,6 +81,44 @@ fn a_single_node_that_has_grown_returns_instead_of_founding_another_cluster() {
     assert_healed(&site.start(site.serve(1)), two);
 }
 
+/// Grows a single node to three, kills all, and empties the first. All share a database of accounts if `has_accounts`.
+fn grow_and_lose_the_first(site: &Site, has_accounts: bool) -> impl Fn(usize) -> Start {
+    let start = move |node| {
+        let start = if node == 1 { site.serve(1) } else { site.joiner(node, 1) };
+        let start = start.with(&["--cluster-id", &"e7".repeat(16)]);
+        if has_accounts { site.with_accounts(start) } else { start }
+    };
+    let one = site.start(start(1));
+    one.send("alice", "bob", BEFORE);
+    let others = [2, 3].map(|node| site.start(start(node)));
+    one.settle();
+    operate(&one, &["cluster", "balance", "--replicas", "3"]);
+    others.into_iter().for_each(Node::kill);
+    site.empty(1, one);
+    start
+}
+
+#[test]
+fn a_grown_node_that_starts_first_waits_because_its_database_knows_the_cluster() {
+    let site = Site::new();
+    let start = grow_and_lose_the_first(&site, true);
+    let _one = site.start_waiting(start(1), "shows that this cluster exists");
+    let [two, three] = [2, 3].map(|node| site.start(start(node)));
+    assert_healed(&two, three);
+}
+
+#[test]
+fn the_other_nodes_do_not_merge_with_a_cluster_that_an_emptied_node_has_founded() {
+    let site = Site::new();
+    let start = grow_and_lose_the_first(&site, false);
+    let one = site.start(start(1));
+    let [two, _three] = [2, 3].map(|node| site.start(start(node)));
+    wait("it refuses them", || site.log(1).contains("node 2 is not a member").then_some(()));
+    assert!(two.history("bob", "alice").contains(BEFORE));
+    site.empty(1, one);
+    assert_healed(&site.start(start(1)), two);
+}
+
 #[test]
 fn a_node_of_a_restored_cluster_catches_up_whether_it_starts_first_or_last() {
     let site = Site::new();
@@ -95,7 +133,14 @@ fn a_node_of_a_restored_cluster_catches_up_whether_it_starts_first_or_last() {
     let three = site.start(site.awaiting(3));
     three.settle();
 
-    [two, three].into_iter().for_each(Node::kill);
+    [one, two].into_iter().for_each(Node::kill);
+    site.empty(3, three);
+    let three = site.start_waiting(site.awaiting(3), "waits for `throng restore`");
+    let [one, two] = [1, 2].map(|node| site.start(site.awaiting(node)));
+    one.settle();
+
+    drop(three);
+    two.kill();
     site.empty(1, one);
     let one = site.start(site.founder(1));
     let [two, _three] = [2, 3].map(|node| site.start(site.founder(node)));
@@ -118,6 +163,21 @@ fn two_emptied_nodes_of_three_stay_suspect_and_say_why() {
     assert_eq!(one.metric("throng_shards_serving").expect("a metric"), 0);
     operate(&three, &["clear-suspects", "--yes"]);
     assert_healed(&three, two);
+}
+
+#[test]
+fn two_emptied_nodes_do_not_elect_the_third_in_groups_from_a_split() {
+    let site = Site::new();
+    let [one, two, three] = site.found();
+    operate(&one, &["cluster", "split", "16"]);
+    two.kill();
+    site.empty(1, one);
+    site.empty(3, three);
+    let [_one, two, _three] = [1, 2, 3].map(|node| site.start(site.founder(node)));
+    wait("the log names the reason", || {
+        site.log(3).contains("a majority of each shard's replicas").then_some(())
+    });
+    assert_eq!(two.metric("throng_shards_serving").expect("a metric"), 0);
 }
 
 #[test]

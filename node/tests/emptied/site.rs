@@ -80,6 +80,20 @@ impl Site {
         Node::spawn(command, self.dir(), &self.scratch(node))
     }
 
+    /// Starts a node that does not become ready, and waits until it has logged these words.
+    pub(super) fn start_waiting(&self, Start { node, mut command }: Start, words: &str) -> Process {
+        let log = fs::File::create(self.scratch(node).join("log")).expect("the node has run before");
+        let process = Process::start_quiet(command.stderr(log)).expect("it starts");
+        wait(words, || self.log(node).contains(words).then_some(()));
+        process
+    }
+
+    /// Adds a database of accounts that all nodes share.
+    pub(super) fn with_accounts(&self, mut start: Start) -> Start {
+        start.command.env_remove("THRONG_ACCOUNTS__ENABLED");
+        start.with(&["--accounts-file", path(&self.dir().join("accounts.sqlite"))])
+    }
+
     pub(super) fn found(&self) -> [Node; 3] {
         settled([1, 2, 3].map(|node| self.start(self.founder(node))))
     }
@@ -117,7 +131,7 @@ impl Site {
 }
 
 impl Start {
-    fn with(mut self, words: &[&str]) -> Self {
+    pub(super) fn with(mut self, words: &[&str]) -> Self {
         self.command.args(words);
         self
     }

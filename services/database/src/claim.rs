@@ -120,6 +120,17 @@ impl Claim {
         if self.takes(found.as_ref()) { Ok(()) } else { self.check(found).map(drop) }
     }
 
+    /// Returns the cluster that a database belongs to, and changes nothing.
+    ///
+    /// # Errors
+    /// The database does not answer.
+    pub async fn cluster_of(database: &Database) -> Result<Option<History>, Unfit> {
+        let Some(store) = Store::new(database) else { return Ok(None) };
+        let found = store.owner().await;
+        store.close().await;
+        Ok(found?.map(|owner| owner.history))
+    }
+
     /// Returns whether the database knows the cluster with this time of founding. The first call stores it, and so does one that
     /// `replaces` it.
     ///

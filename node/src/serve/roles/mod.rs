@@ -1,5 +1,6 @@
 //! The roles of a process, and the connections between them.
 
+pub(super) mod absent;
 mod access;
 pub(crate) mod acme;
 pub(crate) mod claim;

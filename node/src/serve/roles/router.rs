@@ -73,7 +73,7 @@ pub(crate) struct RouterRole {
 }
 
 impl RouterRole {
-    /// Opens the data directory and starts the threads.
+    /// Opens the data directory and starts the threads. `former` is the node's place in its cluster, if it has waited for that.
     ///
     /// # Errors
     /// [`Failure::Runtime`] if the directory is locked, damaged, or has another cluster, version or number of shards,
@@ -81,6 +81,7 @@ impl RouterRole {
     pub(crate) fn start(
         config: &mut Config,
         tls: Option<PeerTls>,
+        former: Option<Enrolled>,
         client: Option<SocketAddr>,
         ops: SocketAddr,
     ) -> Result<Self, Failure> {
@@ -95,7 +96,7 @@ impl RouterRole {
         let drawn = drawn_id(config)?;
         let introduce = |config: &Config, join| introduction(config, tls.as_ref(), [client, Some(ops)], join);
         let register = drawn.map(|join| move |config: &Config| introduce(config, join));
-        let mut enrolled = place::find(config, found.as_ref(), tls.as_ref(), register)?;
+        let mut enrolled = place::find(config, found.as_ref(), tls.as_ref(), former, register)?;
         let (opened, found) = open(config, found.as_ref(), &mut enrolled, tls.as_ref())?;
         let facts = ClusterFacts {
             id: opened.format.cluster,

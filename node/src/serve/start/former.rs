@@ -30,13 +30,13 @@ use crate::settings::config::Config;
 const LISTEN: Duration = throng_router::limits::DIAL_LIMITS.backoff_max.saturating_mul(2);
 
 /// The epoch of a cluster that was never restored.
-const FOUNDING_EPOCH: Epoch = Epoch(1);
+pub(crate) const FOUNDING_EPOCH: Epoch = Epoch(1);
 
 /// What a router knows about its cluster.
-struct Roster {
-    facts: ClusterFacts,
+pub(super) struct Roster {
+    pub(super) facts: ClusterFacts,
     /// Empty if the router has no registry.
-    nodes: Vec<(NodeId, SocketAddr)>,
+    pub(super) nodes: Vec<(NodeId, SocketAddr)>,
     /// Whether it knows the leader of a shard.
     has_leader: bool,
 }
@@ -65,8 +65,9 @@ pub(crate) fn find(config: &Config, tls: Option<&PeerTls>) -> Result<Option<Enro
 }
 
 /// Whether this node belongs to a cluster that was restored and works. `--await-restore` is then left from that restore.
+/// This does not use the peer port, which the node needs as soon as a restore ends.
 pub(crate) fn is_restored_already(config: &Config, tls: Option<&PeerTls>) -> bool {
-    search(config, tls).is_some_and(|Roster { facts, nodes, has_leader }| {
+    newest_roster(config, tls).is_some_and(|Roster { facts, nodes, has_leader }| {
         facts.epoch != FOUNDING_EPOCH && has_leader && nodes.iter().any(|row| is_own(config, tls, row))
     })
 }
@@ -80,14 +81,26 @@ fn is_own(config: &Config, tls: Option<&PeerTls>, &(node, address): &(NodeId, So
     }
 }
 
-/// Looks for a registry of this node's cluster.
-fn search(config: &Config, tls: Option<&PeerTls>) -> Option<Roster> {
-    let is_ours = |roster: &Roster| config.cluster.is_none_or(|id| id == roster.facts.id);
+impl Roster {
+    fn is_of(&self, config: &Config) -> bool {
+        config.cluster.is_none_or(|id| id == self.facts.id)
+    }
+}
+
+/// Asks the addresses in the settings.
+fn newest_roster(config: &Config, tls: Option<&PeerTls>) -> Option<Roster> {
     let founders = other_nodes(config).into_iter().map(|(_, address)| address);
     let addresses: Vec<PeerAddress> = founders.chain(config.join.iter().cloned()).collect();
-    let answers = ask_each(&addresses, |address| ask(address, tls)).into_iter().flatten().filter(is_ours);
-    // Numbers only rise, so this is the newest registry.
-    match answers.max_by_key(|roster| roster.nodes.iter().map(|(node, _)| *node).max()) {
+    let answers = ask_each(&addresses, |address| ask(address, tls)).into_iter().flatten();
+    // Numbers only rise, so the highest one marks the newest registry.
+    answers
+        .filter(|roster| roster.is_of(config))
+        .max_by_key(|roster| roster.nodes.iter().map(|(node, _)| *node).max())
+}
+
+/// Looks for a registry of this node's cluster.
+fn search(config: &Config, tls: Option<&PeerTls>) -> Option<Roster> {
+    match newest_roster(config, tls) {
         Some(roster) if !roster.nodes.is_empty() => Some(roster),
         Some(roster) if roster.facts.epoch == FOUNDING_EPOCH => None, // the cluster is being founded
         _ if config.peer_listen.port() == 0 => None,                  // no member knows where to dial
@@ -97,7 +110,7 @@ fn search(config: &Config, tls: Option<&PeerTls>) -> Option<Roster> {
             let callers = core::iter::from_fn(|| next_caller(&listener, tls, deadline));
             callers
                 .filter_map(|address| ask(address, tls).ok())
-                .filter(is_ours)
+                .filter(|roster| roster.is_of(config))
                 .find(|roster| !roster.nodes.is_empty())
         }
     }
@@ -105,10 +118,10 @@ fn search(config: &Config, tls: Option<&PeerTls>) -> Option<Roster> {
 
 /// Contacts a router as a gateway would, which changes nothing in the cluster.
 fn contact(address: SocketAddr, tls: Option<&PeerTls>) -> Result<Contact, Failure> {
-    Contact::new(address, tls, PeerRole::Gateway(GatewayId(random_u64()?)), "a node without data")
+    Contact::new(address, tls, PeerRole::Gateway(GatewayId(random_u64()?)), "a node that is starting")
 }
 
-fn ask(address: SocketAddr, tls: Option<&PeerTls>) -> Result<Roster, Failure> {
+pub(super) fn ask(address: SocketAddr, tls: Option<&PeerTls>) -> Result<Roster, Failure> {
     let mut contact = contact(address, tls)?;
     let (_, facts) = contact.greet()?;
     let mut roster = Roster { facts, nodes: Vec::new(), has_leader: false };

@@ -18,7 +18,7 @@ use throng_runtime::tls::PeerTls;
 use throng_runtime::{LinkEvent, PeerAddress};
 use throng_wire::link::{GatewayId, ToGateway};
 use throng_wire::peer::{PeerFrame, PeerRole, RouterMessage};
-use throng_wire::{Epoch, NodeId, ServerTs};
+use throng_wire::{NodeId, ServerTs};
 
 use super::contact::{Contact, ask_each, at_any};
 use super::facts::ClusterFacts;
@@ -127,7 +127,7 @@ pub(crate) fn is_alone(config: &Config) -> bool {
 }
 
 /// Registers a node at the first address that answers. The same node always gets the same number. Retries for up to
-/// `patience` while the cluster has no leader. `epoch` is that of its data, if it has any.
+/// `patience` while the cluster has no leader.
 ///
 /// # Errors
 /// [`Failure::Runtime`] if no address answers or the cluster refuses for now, [`Failure::Config`] if it refuses
@@ -136,7 +136,6 @@ pub(crate) fn enroll(
     addresses: &[PeerAddress],
     tls: Option<&PeerTls>,
     number: Option<NodeId>,
-    epoch: Option<Epoch>,
     node: &Registration,
     patience: Duration,
 ) -> Result<Enrolled, Failure> {
@@ -144,7 +143,7 @@ pub(crate) fn enroll(
     let mut why = Failure::Config("--join is empty".into());
     loop {
         for address in addresses {
-            match at_any(address, |address| enroll_at(address, tls, number, epoch, node)) {
+            match at_any(address, |address| enroll_at(address, tls, number, node)) {
                 Ok(Ok(enrolled)) => return Ok(enrolled),
                 // A new cluster is still being founded, which takes only moments.
                 Ok(Err(error @ MetaError::Refused(MetaRefused::Founding))) => {
@@ -171,17 +170,11 @@ fn enroll_at(
     address: SocketAddr,
     tls: Option<&PeerTls>,
     number: Option<NodeId>,
-    epoch: Option<Epoch>,
     node: &Registration,
 ) -> Result<Result<Enrolled, MetaError>, Failure> {
     const TICKET: u64 = 1;
     let mut contact = Contact::new(address, tls, PeerRole::Node(NodeId(0)), "a node that wants to join")?;
     let (asked, facts) = contact.greet()?;
-    if epoch.is_some_and(|epoch| epoch != facts.epoch) {
-        return Err(Failure::Config(format!(
-            "{address} or this node was restored from a backup, so their data differ; join with an empty data directory"
-        )));
-    }
     let command = MetaCommand::Register { number, node: node.clone() };
     let command = write_entry(&[command], ServerTs(0));
     // If the link has already ended, the next event reports why.

@@ -6,7 +6,8 @@ use throng_router_core::meta::Registration;
 use throng_runtime::tls::PeerTls;
 use throng_storage::Format;
 
-use super::former;
+use super::contact::ask_each;
+use super::former::{self, Roster};
 use super::join::{self, Enrolled, joins};
 use crate::error::Failure;
 use crate::settings::config::Config;
@@ -20,14 +21,16 @@ pub(crate) fn find(
     config: &mut Config,
     found: Option<&Format>,
     tls: Option<&PeerTls>,
+    former: Option<Enrolled>,
     registration: Option<impl Fn(&Config) -> Registration>,
 ) -> Result<Option<Enrolled>, Failure> {
     take_number(config, found);
     let registration = registration.filter(|_| !config.join.is_empty()).map(|introduce| introduce(config));
     let enrolled = match (found, registration) {
+        (None, None) if former.is_some() => former,
         (None, None) => former::find(config, tls)?,
         (None, Some(registration)) => Some(join_without_data(config, tls, &registration)?),
-        (Some(format), Some(registration)) => join_again(config, format, tls, &registration)?,
+        (Some(format), Some(_)) => current_members(config, format, tls)?,
         (Some(_), None) => None,
     };
     if let Some(enrolled) = &enrolled {
@@ -58,7 +61,7 @@ fn join_without_data(
     {
         return Ok(former);
     }
-    let attempt = |patience| match join::enroll(&config.join, tls, number, None, node, patience) {
+    let attempt = |patience| match join::enroll(&config.join, tls, number, node, patience) {
         Err(failure @ Failure::Runtime(_)) => former::find(config, tls)?.ok_or(failure),
         outcome => outcome,
     };
@@ -68,21 +71,34 @@ fn join_without_data(
     }
 }
 
-/// Registers again to learn the current members. It tries only once, because the cluster may need this node for a majority.
-fn join_again(
+/// Asks for the current members, only once, because the cluster may need this node for a majority. It does not register
+/// again: a node in `join` that has lost its disk may have founded another cluster, which would accept it.
+fn current_members(
     config: &Config,
     format: &Format,
     tls: Option<&PeerTls>,
-    node: &Registration,
 ) -> Result<Option<Enrolled>, Failure> {
-    if format.has_lost_disk || format.founders.contains(&format.node) {
-        return Ok(None); // the registry knows this node by another id than the one that it has drawn
-    }
-    match join::enroll(&config.join, tls, Some(format.node), Some(format.epoch), node, Duration::ZERO) {
-        Err(failure @ Failure::Runtime(_)) => {
-            tracing::warn!(%failure, "no node answers at the addresses in join; continuing with the known members");
-            Ok(None)
+    let node = format.node;
+    for (address, answer) in
+        config.join.iter().zip(ask_each(&config.join, |address| former::ask(address, tls)))
+    {
+        match answer {
+            Ok(Roster { facts, .. }) if facts.id == format.cluster && facts.epoch != format.epoch => {
+                return Err(Failure::Config(format!(
+                    "{address} or this node was restored from a backup, so their data differ; join with an empty data directory"
+                )));
+            }
+            Ok(Roster { facts, nodes, .. })
+                if facts.id == format.cluster && nodes.iter().any(|(id, _)| *id == node) =>
+            {
+                let peers =
+                    nodes.into_iter().filter(|(id, _)| *id != node).map(|(id, at)| (id, at.into())).collect();
+                return Ok(Some(Enrolled { node, facts, peers, has_lost_disk: format.has_lost_disk }));
+            }
+            Err(refused @ Failure::Config(_)) => return Err(refused),
+            Ok(_) | Err(_) => {}
         }
-        outcome => outcome.map(Some),
     }
+    tracing::warn!("no member answers at the addresses in join; continuing with the known members");
+    Ok(None)
 }

@@ -122,9 +122,11 @@ impl<S: StateRead> Router<S> {
         self.machines.meta().map_or(NodeId(0), Meta::last_node)
     }
 
-    /// Whether this node's registry is being kept up to date, because it has a leader. Only the first loop knows.
+    /// Whether this node's registry is being kept up to date, because it has a leader or the only vote. Only the first
+    /// loop knows.
     pub fn has_current_registry(&self) -> bool {
-        self.meta_shard().is_some_and(|shard| self.leaders.role(shard).leader.is_some())
+        self.meta_shard()
+            .is_some_and(|shard| self.leaders.role(shard).leader.is_some() || self.groups.is_alone(shard))
     }
 
     /// Sends a command to the metadata group. [`Output::MetaDone`] with the ticket follows within seconds.

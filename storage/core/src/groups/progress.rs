@@ -29,6 +29,11 @@ impl RaftGroups {
         }
     }
 
+    /// Whether this node is the only voter of a group.
+    pub fn is_alone(&self, group: ShardId) -> bool {
+        self.group(group).is_alone()
+    }
+
     /// The index of the newest entry in this node's log of the shard.
     pub fn last_index(&self, shard: ShardId) -> u64 {
         self.group(shard).last_index()
