@@ -143,18 +143,10 @@ async fn serve(
     if args.awaits_restore(&config.data_dir)
         && (has_begun || !former::is_restored_already(config, certificates.tls().as_ref()))
     {
-        throng_runtime::create_private_dir(&config.keys)
-            .map_err(|e| Failure::runtime(config.keys.display(), e))?;
         let listener = ops.try_clone().and_then(tokio::net::TcpListener::from_std).map_err(failed)?;
-        let access = Access::load(config)?;
-        let [interrupt, terminate, _] = &mut signals;
         tokio::select! {
-            restored = ops::restore::wait(config, certificates.tls(), listener, access) => restored?,
-            () = absent::restored_already(config, certificates.tls()) => {
-                return Err(Failure::Restart("this node's cluster has been restored already".into()));
-            }
-            _ = interrupt.recv() => return Ok(()),
-            _ = terminate.recv() => return Ok(()),
+            restored = await_restore(config, certificates.tls(), listener) => restored?,
+            () = interrupted(&mut signals) => return Ok(()),
         }
         clock = ClockWatch::load(config); // the restore has stored a time
     }
@@ -163,19 +155,16 @@ async fn serve(
     let ops_address = ops.local_addr().map_err(failed)?;
     // A gateway may wait for a router indefinitely, and has nothing to shut down until then.
     let is_gateway_only = !config.router;
-    let [interrupt, terminate, _] = &mut signals;
     let mut starting =
         Box::pin(ops::listener::serve(early, certificates.tls(), ops::while_starting(), pending()));
     let former = tokio::select! {
         former = absent::await_cluster(config, certificates.tls()) => former?,
-        _ = interrupt.recv() => return Ok(()),
-        _ = terminate.recv() => return Ok(()),
+        () = interrupted(&mut signals) => return Ok(()),
         () = &mut starting => unreachable!("it was given no end"),
     };
     let mut node = tokio::select! {
         node = Node::start(config, certificates.tls(), former, ops_address, chat_app) => node?,
-        _ = interrupt.recv(), if is_gateway_only => return Ok(()),
-        _ = terminate.recv(), if is_gateway_only => return Ok(()),
+        () = interrupted(&mut signals), if is_gateway_only => return Ok(()),
         () = starting, if is_gateway_only => unreachable!("it was given no end"),
     };
     let config = &*config;
@@ -224,6 +213,31 @@ async fn serve(
     node.stop();
     audit.exit(outcome.as_ref().err()).await;
     outcome
+}
+
+/// Waits for SIGINT or SIGTERM.
+async fn interrupted([interrupt, terminate, _]: &mut [Signal; 3]) {
+    tokio::select! {
+        _ = interrupt.recv() => {}
+        _ = terminate.recv() => {}
+    }
+}
+
+/// Waits for `throng restore`. Starts again if the cluster turns out to be restored without this node.
+async fn await_restore(
+    config: &Config,
+    tls: Option<PeerTls>,
+    listener: tokio::net::TcpListener,
+) -> Result<(), Failure> {
+    throng_runtime::create_private_dir(&config.keys)
+        .map_err(|e| Failure::runtime(config.keys.display(), e))?;
+    let access = Access::load(config)?;
+    tokio::select! {
+        restored = ops::restore::wait(config, tls.clone(), listener, access) => restored,
+        () = absent::restored_already(config, tls) => {
+            Err(Failure::Restart("this node's cluster has been restored already".into()))
+        }
+    }
 }
 
 /// Waits for a signal or the failure of a thread. In the meantime, loads new certificates and settings. Returns
