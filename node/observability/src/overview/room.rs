@@ -30,6 +30,8 @@ pub(super) fn room(cluster: &Cluster) -> Room {
     let copies = cluster.census.single_copies();
     let (answer, is_short) = if cluster.shards().iter().any(|shard| shard.is_down) {
         (with_cause(NO_MAJORITY, cluster), true)
+    } else if GatewayView::free_share(&cluster.gateways) == Some(0.0) {
+        ("No: no gateway accepts new clients".to_owned(), true)
     } else if cluster.members.len() > 1 && !copies.is_empty() {
         (single_copies(&copies, cluster.census.shards()), true)
     } else if let Some(answer) = present_shortage(cluster) {
@@ -50,14 +52,10 @@ pub(super) fn room(cluster: &Cluster) -> Room {
     Room { answer, is_short, zones }
 }
 
-/// Returns the answer if something is short even before a failure, or if the replicas are not known.
+/// Returns the answer if disks or replicas are short even before a failure, or if the replicas are not known.
 fn present_shortage(cluster: &Cluster) -> Option<String> {
     let fullest = cluster.answering().max_by(|a, b| a.report.disk_used().total_cmp(&b.report.disk_used()));
-    if GatewayView::free_share(&cluster.gateways) == Some(0.0) {
-        Some("No: no gateway accepts new clients".to_owned())
-    } else if let Some(Member { id, report, .. }) =
-        fullest.filter(|member| member.report.disk_used() > DISK_MAX)
-    {
+    if let Some(Member { id, report, .. }) = fullest.filter(|member| member.report.disk_used() > DISK_MAX) {
         Some(format!("No: the disk of node {id} is {:.0} % full", 100.0 * report.disk_used()))
     } else if cluster.census.shards() == 0 {
         Some("Unknown: no node has reported its replicas".to_owned())
