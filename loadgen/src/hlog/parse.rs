@@ -110,8 +110,9 @@ pub(crate) fn logs(text: &str) -> anyhow::Result<Vec<Log<'_>>> {
 fn interval(number: usize, text: &str) -> anyhow::Result<Line<'_>> {
     let (tag, text) = text.strip_prefix("Tag=").and_then(|text| text.split_once(',')).unwrap_or(("", text));
     let fields = Vec::from_iter(text.split([',', ' ', '\t']).filter(|field| !field.is_empty()).take(5));
-    let [from, length, _, encoded] = fields[..] else {
-        bail!("expected an interval of an HdrHistogram log, such as 0.127,1.007,2.769,HISTFAAA…");
+    let (from, length, encoded) = match fields[..] {
+        [from, length, _, encoded] if from.parse::<f64>().is_ok() => (from, length, encoded),
+        _ => bail!("expected an interval of an HdrHistogram log, such as 0.127,1.007,2.769,HISTFAAA…"),
     };
     let length_ms = millis(length)?;
     ensure!(length_ms >= 0, "the length of the interval is negative");

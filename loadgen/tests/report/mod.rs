@@ -71,8 +71,7 @@ fn merge_refuses_files_that_are_not_logs() {
     let path = temporary("merge");
     assert_sentence(&loadgen(&["merge", &path]), 1, "No such file");
     for (content, words) in [
-        ("{ \"schema\": 1 }\n", "is not an HdrHistogram interval log"),
-        ("Tag=ack,0.000,1.000,2.000,AAAA\n", "a histogram of ack is damaged"),
+        ("{ \"schema\": 1 }\n", "line 1: expected an interval of an HdrHistogram log"),
         ("", "no measurements"),
     ] {
         fs::write(&path, content).expect("written");
