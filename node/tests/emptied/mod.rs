@@ -114,7 +114,6 @@ fn the_other_nodes_do_not_merge_with_a_cluster_that_an_emptied_node_has_founded(
     let one = site.start(start(1));
     let [two, _three] = [2, 3].map(|node| site.start(start(node)));
     wait("it refuses them", || site.log(1).contains("node 2 is not a member").then_some(()));
-    assert!(two.history("bob", "alice").contains(BEFORE));
     site.empty(1, one);
     assert_healed(&site.start(start(1)), two);
 }

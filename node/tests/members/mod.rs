@@ -171,7 +171,7 @@ fn refused_membership_changes_are_explained() {
         let mut command = serve_with(&data, &[("--peer-listen", peer)]);
         run(command.args(["--exit-with-parent", "--join", &one.peer]).args(flags))
     };
-    assert_refused(&start(&own_address(), &["--node-id", "1"]), 1, &["was assigned to a node before"]);
+    assert_refused(&start(&own_address(), &["--node-id", "1"]), 2, &["node 1 is running at"]);
     assert_refused(&start(LOOPBACK, &[]), 2, &["join needs a peer_listen address"]);
     assert_refused(&start(&own_address(), &["--peers", "1=127.0.0.1:1"]), 2, &["exclude each other"]);
     assert!(!path(&data).is_empty() && !data.join("FORMAT").exists(), "nothing was formatted");

@@ -96,11 +96,10 @@ fn nodes_of_one_authority_link_and_others_are_refused_with_a_reason() {
     assert!(links_up(&one).is_empty() && links_up(&two).is_empty());
     two.kill();
 
-    // The authority is right, but node 3 is at the address of node 2. Links are refused in both directions.
-    let (three, other_log) = pair.start(3, 1, [1, 3], &certified(&keys, "node-3"));
+    // The authority is right, but each side expects node 2 at the address of the other.
+    let (three, other_log) = pair.start(3, 1, [2, 3], &certified(&keys, "node-3"));
     wait_for_words(&log, &["no secure link", "belongs to node-3", "expected node-2"]);
-    wait_for_words(&log, &["peer refused", "node 3 is not a member"]);
-    wait_for_words(&other_log, &["refused by the other node", "not a member"]);
+    wait_for_words(&other_log, &["no secure link", "belongs to node-1", "expected node-2"]);
     assert!(links_up(&one).is_empty() && links_up(&three).is_empty());
     three.kill();
 
