@@ -5,9 +5,9 @@ use std::io;
 use std::thread::JoinHandle;
 
 use crossbeam_channel::{Receiver, Sender, TrySendError, bounded};
-use throng_storage_core::state::WriteBatch;
+use throng_storage_core::state::{Change, WriteBatch};
 
-use crate::limits::IMPORT_QUEUE_MAX;
+use crate::limits::{IMPORT_PART_BYTES_MIN, IMPORT_PAUSE, IMPORT_QUEUE_MAX};
 use crate::report::{Cause, Report, SubmitError, guarded};
 use crate::state::RocksState;
 
@@ -67,10 +67,20 @@ fn run<T>(
     queue: &Receiver<Job<T>>,
     report: &mut impl FnMut(Report<T>),
 ) -> Result<(), Cause> {
+    let mut unflushed = 0;
     while let Ok(Job { token, batch, flush }) = queue.recv() {
+        // Ignore errors from the file system here. The next write will report them.
+        let room = state.space().map_or(u64::MAX, |space| space.free.saturating_sub(space.reserve()));
+        if room == 0 {
+            // The routers abandon their snapshots when the watch of the free space reports this.
+            std::thread::sleep(IMPORT_PAUSE);
+        }
         state.write_batch(&batch)?;
-        if flush {
+        unflushed += batch.iter().map(Change::bytes).sum::<usize>() as u64;
+        // The watch does not see rows in memory, and RocksDB would collect more of them than the reserve holds.
+        if flush || unflushed > room.max(IMPORT_PART_BYTES_MIN) {
             state.flush_all()?;
+            unflushed = 0;
         }
         report(Report::Durable(token));
     }

@@ -122,6 +122,13 @@ pub const FLUSH_ROOM: u64 = 48 << 20;
 /// The free space needed to open the state.
 pub const OPEN_ROOM: u64 = 8 << 20;
 
+/// On a disk with little room, imported rows are flushed in parts of at least this size. They may take that much of the
+/// reserve.
+pub const IMPORT_PART_BYTES_MIN: u64 = 4 << 20;
+
+/// The pause before each imported batch while space is low. At 256 KiB each, that is 1.3 MB in one [`SPACE_POLL`].
+pub const IMPORT_PAUSE: Duration = Duration::from_millis(50);
+
 /// The capacity of the import thread's queue, in batches. It covers all snapshots being received and the copies being
 /// dropped.
 pub const IMPORT_QUEUE_MAX: usize = 256 * store::LOOPS_MAX;

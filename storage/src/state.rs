@@ -40,6 +40,7 @@ pub use view::View;
 use crate::background::with_low_priority;
 use crate::limits::FLUSH_ROOM;
 use crate::lock::DataLock;
+use crate::space::Space;
 use crate::space::reserve::Reserve;
 
 type Db = DBWithThreadMode<MultiThreaded>;
@@ -119,6 +120,11 @@ impl RocksState {
             .db
             .cf_handle(name(table))
             .ok_or_else(|| StateError(format!("table {} is missing", name(table))))
+    }
+
+    /// Queries the file system that holds the database.
+    pub(crate) fn space(&self) -> std::io::Result<Space> {
+        Space::of(self.inner.db.path())
     }
 
     /// Reads from the memtables and the block cache only.

@@ -58,6 +58,6 @@ pub use outcome::Outcome;
 pub use recovery::{Origin, Recovered, recover};
 pub use router::{
     Budgets, Checkpoint, ImportToken, LoadToken, Operation, Output, PageObserver, Pending, Pressure, Router,
-    RouterConfig, SearchRequest, SearchToken, SendTimes, Settling, ViewId,
+    RouterConfig, SearchRequest, SearchToken, SendTimes, Settling, TransferPeer, ViewId,
 };
 pub use state::{PREFIX_LEN, snapshot};

@@ -41,6 +41,9 @@ pub const MEMBER_BLOCK: u32 = 4_096;
 /// Members who are considered as the next owner. If all are muted, no one inherits (SPEC W-CH-9). *Replicated.*
 pub const HEIRS_MAX: usize = 1_000;
 
+/// Ids of one person among which a sanction against a program looks for a silent owner (SPEC W-MOD-8). *Replicated.*
+pub const PERSON_IDS_SEARCHED_MAX: usize = 1_000;
+
 /// Members that one ban removes along with the user who added them (SPEC W-CON-6). *Replicated.*
 pub const WITHDRAWN_MAX: usize = 1_000;
 
@@ -687,6 +690,11 @@ pub const SNAPSHOT_CHUNK_BYTES: usize = 256 * 1024;
 
 /// Chunks of one snapshot that are sent and not yet written: 8 × 256 KiB = 2 MiB in memory on each side.
 pub const SNAPSHOT_WINDOW: usize = 8;
+
+/// After this many refusals without a success, a loop pauses its offers of shards to that node.
+pub const SNAPSHOT_REFUSALS_MAX: u32 = 16;
+/// The length of that pause.
+pub const SNAPSHOT_REFUSALS_PAUSE: core::time::Duration = core::time::Duration::from_secs(1);
 
 /// A snapshot without progress is offered again after this time.
 pub const SNAPSHOT_OFFER_AGAIN: core::time::Duration = core::time::Duration::from_secs(1);

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use throng_base::Instant;
+use throng_router_core::TransferPeer;
 use throng_router_core::loops::LoopId;
 use throng_storage_core::groups::Hindrance;
 use throng_wire::{NodeId, ShardId};
@@ -20,11 +21,11 @@ pub(super) struct Stalls {
     /// The groups whose replicas did not count at the last check.
     hindered: BTreeSet<ShardId>,
     /// The number of failed snapshots since then, by the other node and the reason. There are about a dozen reasons.
-    failures: BTreeMap<(NodeId, &'static str), u64>,
+    failures: BTreeMap<(TransferPeer, &'static str), u64>,
 }
 
 impl Stalls {
-    pub(super) fn note_failure(&mut self, node: NodeId, reason: &'static str) {
+    pub(super) fn note_failure(&mut self, node: TransferPeer, reason: &'static str) {
         *self.failures.entry((node, reason)).or_default() += 1;
     }
 }
@@ -36,7 +37,14 @@ impl Driver {
         }
         self.stalls.next_check = now + STALL_LOG_EVERY;
         for ((node, reason), times) in core::mem::take(&mut self.stalls.failures) {
-            tracing::info!(%node, times, reason, "the transfer of a snapshot has failed, and is retried");
+            match node {
+                TransferPeer::Sender(from) => {
+                    tracing::info!(%from, times, reason, "receiving a snapshot has failed, and is retried");
+                }
+                TransferPeer::Receiver(to) => {
+                    tracing::info!(%to, times, reason, "sending a snapshot has failed, and is retried");
+                }
+            }
         }
         for (hindrance, groups) in self.lasting_hindrances() {
             match hindrance {

@@ -52,28 +52,31 @@ pub struct SpaceWatch {
 }
 
 impl SpaceWatch {
-    /// Starts checking the file system of `dir` a few times per second. `report` is called on that thread: with true
-    /// when space becomes low, also at the start, and with false when it has recovered.
+    /// Starts checking the file system of `dir` a few times per second. `report` is called with true when space
+    /// becomes low, and with false when it has recovered. If it is low already, the first call precedes the return.
     ///
     /// # Errors
     /// If the thread cannot be started or the file system cannot be queried.
     pub fn start(dir: PathBuf, mut report: impl FnMut(bool) + Send + 'static) -> io::Result<Self> {
-        Space::of(&dir)?;
+        let mut was_low = false;
+        let mut check = move |space: Space| {
+            let is_low = space.is_low(was_low);
+            if is_low != was_low {
+                was_low = is_low;
+                tracing::warn!(free = space.free, reserve = space.reserve(), is_low, "disk space");
+                report(is_low);
+            }
+            is_low
+        };
+        check(Space::of(&dir)?);
         let (stop, stopped) = channel::<()>();
         let body = move || {
-            let mut was_low = false;
             let reserve = Reserve::of(&dir);
             while stopped.recv_timeout(SPACE_POLL) == Err(RecvTimeoutError::Timeout) {
                 // Ignore errors from the file system here. The next write will report them.
                 let Ok(space) = Space::of(&dir) else { continue };
-                let is_low = space.is_low(was_low);
-                if !is_low {
+                if !check(space) {
                     reserve.restore(space);
-                }
-                if is_low != was_low {
-                    was_low = is_low;
-                    tracing::warn!(free = space.free, reserve = space.reserve(), is_low, "disk space");
-                    report(is_low);
                 }
             }
         };

@@ -111,7 +111,7 @@ pub use budgets::Budgets;
 pub use checkpoint::Checkpoint;
 pub use config::RouterConfig;
 pub use operate::Operation;
-pub use output::{ImportToken, LoadToken, Output, ViewId};
+pub use output::{ImportToken, LoadToken, Output, TransferPeer, ViewId};
 pub use pages::PageObserver;
 pub use search::{SearchRequest, SearchToken};
 pub use settling::{Pending, Settling};
@@ -472,6 +472,7 @@ impl<S: StateRead> Router<S> {
         }
         if pressure == Pressure::Disk {
             self.groups.set_reluctant(self.now, is_high);
+            self.abandon_unfitting_snapshots();
         }
     }
 

@@ -149,7 +149,14 @@ pub enum Output {
     /// budget every [`crate::limits::BUDGET_REPORT_EVERY`].
     OverBudget { tenant: Tenant, user: UserId, budget: &'static str },
     /// The transfer of a snapshot to or from a node has failed: log it. Raft tries again.
-    SnapshotFailed { node: NodeId, reason: &'static str },
+    SnapshotFailed { node: TransferPeer, reason: &'static str },
     /// The node must stop; no output follows.
     Fatal { reason: Fatal },
+}
+
+/// The other node in the transfer of a snapshot.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum TransferPeer {
+    Sender(NodeId),
+    Receiver(NodeId),
 }

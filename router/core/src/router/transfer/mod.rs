@@ -9,6 +9,7 @@
 //! Views, streams and windows are limited. A transfer without progress is abandoned, and raft asks again.
 
 mod receive;
+mod refusals;
 mod send;
 #[cfg(test)]
 mod tests;
@@ -22,8 +23,8 @@ use throng_storage_core::state::{StateRead, WriteBatch};
 use throng_wire::ids::{NodeId, ShardId};
 use throng_wire::peer::{RaftConf, RaftMessage, SnapshotMessage, SnapshotRow};
 
-use super::output::{ImportToken, Output, ViewId};
-use super::{Fatal, Router};
+use super::output::{ImportToken, Output, TransferPeer, ViewId};
+use super::{Fatal, Pressure, Router};
 use crate::layout::Layout;
 use crate::limits::{SNAPSHOT_IDLE_MAX, SNAPSHOTS_IN_MAX, SNAPSHOTS_OUT_MAX};
 use crate::loops::{PeerMessage, ticket};
@@ -31,7 +32,10 @@ use crate::machines::{AppliedRow, StoredCopy};
 use crate::snapshot::{BadSnapshot, Import};
 
 use receive::Receiving;
+use refusals::Refusals;
 use send::Sending;
+
+const DISK_FULL: &str = "the disk of the receiver is full";
 
 /// A snapshot for another replica. Its number identifies both its view and its stream.
 #[derive(Debug)]
@@ -60,6 +64,7 @@ pub(super) struct Transfers {
     incoming: BTreeMap<u64, Receiving>,
     /// Streams whose rows are being written, oldest first.
     imports: VecDeque<(ImportToken, u64)>,
+    refusals: Refusals,
     /// Starts at a random number, so that a message from before a restart cannot match another stream.
     next_stream: u64,
     next_import: u64,
@@ -75,6 +80,7 @@ impl Transfers {
             outgoing: BTreeMap::new(),
             incoming: BTreeMap::new(),
             imports: VecDeque::new(),
+            refusals: Refusals::default(),
             next_stream,
             next_import: 1,
             next_replica,
@@ -101,7 +107,8 @@ impl<S: StateRead> Router<S> {
         if self.transfers.outgoing_to(shard, peer).is_some() {
             return; // already in progress
         }
-        if self.transfers.outgoing.len() >= self.config.share_of(SNAPSHOTS_OUT_MAX) {
+        let is_paused = !self.is_meta(shard) && self.transfers.refusals.is_paused(self.now, peer.node());
+        if is_paused || self.transfers.outgoing.len() >= self.config.share_of(SNAPSHOTS_OUT_MAX) {
             return self.groups.snapshot_sent(self.now, shard, peer, false);
         }
         // The entries that the replica lacks may have been applied only now, for example the one that adds it to the
@@ -210,6 +217,11 @@ impl<S: StateRead> Router<S> {
                     && sending.node == node
                 {
                     sending.handle(now, &answer);
+                    match answer {
+                        SnapshotMessage::Refuse { .. } => self.transfers.refusals.note_refusal(now, node),
+                        SnapshotMessage::Done { ok: true, .. } => self.transfers.refusals.note_success(node),
+                        _ => {}
+                    }
                 }
                 self.step_outgoing(stream);
                 Ok(())
@@ -252,15 +264,19 @@ impl<S: StateRead> Router<S> {
             self.drop_incoming(replaced);
         }
         let has_room = is_free && self.transfers.incoming.len() < self.config.share_of(SNAPSHOTS_IN_MAX);
-        if !has_room || !self.groups.wants_snapshot(&message) {
+        let refusal = if self.lacks_space_for(shard) {
+            Some(DISK_FULL)
+        } else if !has_room {
+            Some("the receiver is busy with others")
+        } else if !self.groups.wants_snapshot(&message) {
+            Some("the replica is a suspect, or does not need it")
+        } else {
+            None
+        };
+        if let Some(reason) = refusal {
             self.groups.decline_snapshot(self.now, &message);
             self.notify(node, SnapshotMessage::Refuse { stream });
-            let reason = if has_room {
-                "the replica is a suspect, or does not need it"
-            } else {
-                "the receiver is busy with others"
-            };
-            self.output(Output::SnapshotFailed { node, reason });
+            self.report_unreceived(node, reason);
             return Ok(());
         }
         let replica = self.transfers.next_replica;
@@ -277,6 +293,27 @@ impl<S: StateRead> Router<S> {
         let receiving = Receiving::new(self.now, node, stream, message, meta, import);
         self.transfers.incoming.insert(stream, receiving);
         self.step_incoming(stream)
+    }
+
+    /// The metadata is small enough for the reserve, and the node needs it to find the others.
+    fn lacks_space_for(&self, shard: ShardId) -> bool {
+        self.pressures.contains(&Pressure::Disk) && !self.is_meta(shard)
+    }
+
+    /// Abandons the incomplete snapshots if the disk is full. Their size is not known in advance.
+    pub(super) fn abandon_unfitting_snapshots(&mut self) {
+        let incomplete = self.transfers.incoming.iter().filter(|(_, it)| !it.is_flushing());
+        let unfitting = incomplete.filter(|(_, it)| self.lacks_space_for(it.shard));
+        let streams: Vec<(u64, NodeId)> = unfitting.map(|(stream, it)| (*stream, it.node)).collect();
+        for (stream, node) in streams {
+            self.drop_incoming(stream);
+            self.notify(node, SnapshotMessage::Done { stream, ok: false });
+            self.report_unreceived(node, DISK_FULL);
+        }
+    }
+
+    fn report_unreceived(&mut self, sender: NodeId, reason: &'static str) {
+        self.output(Output::SnapshotFailed { node: TransferPeer::Sender(sender), reason });
     }
 
     /// Handles the report that the rows of an [`Output::Import`] are written, and flushed if requested.
@@ -321,7 +358,7 @@ impl<S: StateRead> Router<S> {
             self.output(Output::CloseView { view: ViewId(stream) });
             self.groups.snapshot_sent(self.now, shard, peer, end.is_ok());
             if let Err(reason) = end {
-                self.output(Output::SnapshotFailed { node: peer.node(), reason });
+                self.output(Output::SnapshotFailed { node: TransferPeer::Receiver(peer.node()), reason });
             }
         }
     }
@@ -340,7 +377,7 @@ impl<S: StateRead> Router<S> {
                 // The sender is notified, and raft asks again.
                 Some(receive::Step::Failed(BadSnapshot(reason))) => {
                     self.drop_incoming(stream);
-                    self.output(Output::SnapshotFailed { node, reason });
+                    self.report_unreceived(node, reason);
                 }
             }
         }
@@ -365,10 +402,7 @@ impl<S: StateRead> Router<S> {
             self.drop_stalled(shard);
         } else {
             self.drop_import(&import);
-            self.output(Output::SnapshotFailed {
-                node,
-                reason: "it is outdated, or its group has yet to split",
-            });
+            self.report_unreceived(node, "it is outdated, or its group has yet to split");
         }
         self.notify(node, SnapshotMessage::Done { stream, ok: taken });
     }
