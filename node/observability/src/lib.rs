@@ -40,7 +40,7 @@ use axum::routing::get;
 
 pub use self::events::Events;
 pub use self::http::{HttpFigures, HttpSource};
-pub use self::overview::HISTORY_DIR;
+pub use self::overview::{HISTORY_DIR, note_planned_stop};
 pub use self::probe_results::Probes;
 pub use self::refusals::Refusals;
 pub use self::sources::{DrainState, Program, Sources};

@@ -127,7 +127,7 @@ pub struct Diagnosis {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Cause {
-    /// Syncs of its log take long, or its disk is full.
+    /// Syncs of its log take long, or its disk is full or was lost.
     Disk,
     /// Its threads wait for a processor, or use all that they have.
     Cpu,

@@ -204,7 +204,7 @@ async fn serve(
     }
     let outcome = match watch(&mut node, &mut certificates, &reloader, &mut signals).await {
         Ok(signal) => {
-            audit.event("stop", json!({ "signal": signal })).await;
+            node.note_stop(config, signal).await;
             node.drain(&mut signals).await
         }
         Err(failure) => Err(failure),
@@ -524,6 +524,14 @@ impl Node {
             return Err(Failure::Runtime("the HTTP service stopped unexpectedly".into()));
         }
         self.push.as_mut().map_or(Ok(()), PushRelay::check)
+    }
+
+    /// Records that a signal has asked the node to stop, so that its next process does not report a crash.
+    async fn note_stop(&self, config: &Config, signal: &str) {
+        if self.router.is_some() {
+            throng_observability::note_planned_stop(&config.data_dir);
+        }
+        self.audit.event("stop", json!({ "signal": signal })).await;
     }
 
     /// Drains the clients until done or until a second signal. Keeps checking threads and memory, since a drain can

@@ -6,9 +6,10 @@ use std::thread;
 use std::time::Duration;
 
 use serde_json::Value;
+use throng_runtime::unix_millis;
 
 use super::traffic::Traffic;
-use super::{items, overview, top, wait_until_complete};
+use super::{items, overview, top, wait_for, wait_until_complete};
 use crate::assert_refused;
 use crate::rig::{self, Node, throng};
 
@@ -61,6 +62,55 @@ fn a_pause_is_recorded_and_named_by_every_node_also_after_all_have_restarted() {
     let restored = overview(&second, 60);
     let own = items(&restored["nodes"]).iter().find(|node| node["id"] == 2).expect("the node itself");
     assert!(super::messages_in(&own["series"]["message"]) >= 5, "its figures have survived too");
+}
+
+const OUTAGE: &str = "No node was running";
+
+/// Returns the incidents whose headline has these words, once the node knows a leader.
+fn recorded(node: &Node, words: &str) -> Vec<Value> {
+    let has_leader = |overview: &Value| items(&overview["shards"]).iter().any(|shard| shard["leader"] != 0);
+    let overview = wait_for(node, "a shard has a leader", has_leader);
+    let is_wanted = |it: &&Value| it["headline"].as_str().is_some_and(|text| text.contains(words));
+    items(&overview["incidents"]).iter().filter(is_wanted).cloned().collect()
+}
+
+#[test]
+fn a_lost_disk_and_an_outage_of_all_nodes_are_recorded_afterwards() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let start = rig::cluster_of_three(dir.path(), "");
+    let [first, second, third] = rig::settled([0, 1, 2].map(&start));
+    let emptied = third.data.clone();
+    third.kill();
+    fs::remove_dir_all(emptied).expect("removed");
+    let third = start(2);
+    third.settle();
+    second.kill();
+    let before = unix_millis();
+    let nodes = rig::settled([first, start(1), third]);
+    let losses = rig::wait("the loss is recorded", || {
+        Some(recorded(&nodes[0], "has lost its disk")).filter(|losses| !losses.is_empty())
+    });
+    assert!(losses.len() == 1 && losses[0]["node"] == 3, "{losses:?}");
+    assert!(recorded(&nodes[1], OUTAGE).is_empty(), "node 1 has run all the time");
+
+    nodes.into_iter().for_each(Node::kill);
+    let killed = unix_millis();
+    let nodes = rig::settled([0, 1, 2].map(&start));
+    let outage = rig::wait("the outage is recorded", || recorded(&nodes[2], OUTAGE).pop());
+    let [began, ended] =
+        ["began_unix_ms", "ended_unix_ms"].map(|name| outage[name].as_u64().expect("a time"));
+    assert!([before, began, killed, ended, unix_millis()].is_sorted(), "{outage}");
+    rig::wait("top names it", || top_at(&nodes[0], &killed.to_string()).stdout.find(OUTAGE));
+}
+
+#[test]
+fn a_single_node_records_a_crash_but_no_planned_stop() {
+    let dir = tempfile::tempdir().expect("a directory");
+    assert_eq!(Node::start(dir.path(), &[]).terminate(), Some(0));
+    let node = Node::start(dir.path(), &[]);
+    assert!(recorded(&node, OUTAGE).is_empty());
+    node.kill();
+    assert_eq!(recorded(&Node::start(dir.path(), &[]), OUTAGE).len(), 1);
 }
 
 #[test]

@@ -38,6 +38,9 @@ pub(super) const ONGOING_MS: u64 = 5_000;
 /// Minimum time between two writes of the file of incidents.
 pub(super) const SAVE_INCIDENTS_EVERY: Duration = Duration::from_secs(5);
 
+/// How often a node notes on disk that it runs. An outage is recorded from the last such note.
+pub(super) const ALIVE_EVERY: Duration = Duration::from_secs(1);
+
 /// Size of each of the two files with a node's figures. A busy node adds about 3 kB a second, so they cover at least 20
 /// minutes. An idle one adds nothing.
 pub(super) const JOURNAL_FILE_BYTES: u64 = 4 << 20;

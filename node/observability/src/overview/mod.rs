@@ -11,12 +11,14 @@ mod assemble;
 mod clients;
 mod cluster;
 mod diagnosis;
+mod downtime;
 mod history;
 mod incidents;
 mod journal;
 mod judge;
 mod limits;
 mod lockout;
+mod lost_disk;
 mod nodes;
 mod page;
 mod peers;
@@ -41,15 +43,17 @@ use serde::Serialize;
 use throng_ops::overview::incidents::IncidentList;
 use throng_ops::overview::{Objective, Overview};
 use throng_runtime::unix_millis;
+use throng_storage::{Format, read_format};
 use tokio::sync::Mutex;
 use tokio::task::spawn_blocking;
 
 use self::cluster::Cluster;
+pub use self::downtime::note_planned_stop;
 use self::incidents::Incidents;
 use self::limits::{ASK_TIMEOUT, RANGES, REUSE_FOR};
 use self::peers::{Member, Peers};
 use self::record::Recorder;
-use self::report::Report;
+use self::report::{LastRun, Report};
 use crate::sources::Sources;
 
 /// The folder of a data directory that keeps the incidents and the newest figures.
@@ -57,6 +61,8 @@ pub const HISTORY_DIR: &str = "history";
 
 struct Service {
     sources: Arc<Sources>,
+    format: Option<Format>,
+    last_run: Option<LastRun>,
     recorder: Arc<Recorder>,
     known: tokio::sync::watch::Receiver<watch::Known>,
     peers: Peers,
@@ -69,9 +75,12 @@ struct Service {
 
 /// Starts recording the history of this node, and returns the routes that show it.
 pub(crate) fn start(sources: &Arc<Sources>) -> Router {
-    let dir = sources.gauges.storage.as_ref().map(|(data_dir, _)| data_dir.join(HISTORY_DIR));
+    let data_dir = sources.gauges.storage.as_ref().map(|(data_dir, _)| data_dir);
+    let dir = data_dir.map(|data_dir| data_dir.join(HISTORY_DIR));
     let service = Arc::new(Service {
         sources: Arc::clone(sources),
+        format: data_dir.and_then(|data_dir| read_format(data_dir).ok()?),
+        last_run: dir.as_deref().and_then(downtime::start),
         recorder: Recorder::start(Arc::clone(sources), dir.as_deref()),
         known: watch::start(Arc::clone(sources)),
         peers: Peers::default(),
@@ -112,8 +121,15 @@ async fn own_incidents(State(service): State<Arc<Service>>, uri: Uri) -> Respons
 
 impl Service {
     fn report(&self, minutes: u64) -> Report {
-        let router = self.known.borrow().router.clone();
-        Report { router, ..self.recorder.report(minutes) }
+        let known = self.known.borrow().clone();
+        let report = self.recorder.report(minutes);
+        Report {
+            last_run: self.last_run,
+            emptied_unix_ms: self.format.as_ref().and_then(|it| lost_disk::emptied_at(it, known.founded_ms)),
+            is_disk_full: report.is_disk_full || known.is_disk_full,
+            router: known.router,
+            ..report
+        }
     }
 
     async fn overview(self: Arc<Self>, minutes: u64) -> Option<Bytes> {

@@ -21,6 +21,10 @@ pub(super) struct Report {
     pub(super) started_unix_ms: Option<u64>,
     /// The time of its oldest figures, if they are from an earlier process.
     pub(super) restored_unix_ms: Option<u64>,
+    /// `None` if no earlier process has left a note in the data directory.
+    pub(super) last_run: Option<LastRun>,
+    /// When it started with an empty disk, if it had been a member before.
+    pub(super) emptied_unix_ms: Option<u64>,
     /// Whether the node has the gateway role and records latencies. Only such nodes see whole messages.
     pub(super) measures_messages: bool,
     pub(super) sessions: u64,
@@ -78,6 +82,15 @@ pub(super) struct Report {
     pub(super) waited: u64,
     pub(super) closed: Vec<Closed>,
     pub(super) events: Vec<Event>,
+}
+
+/// How the previous process of a node ended.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub(super) struct LastRun {
+    /// The last time at which it is known to have run.
+    pub(super) until_unix_ms: u64,
+    /// Whether it was asked to stop.
+    pub(super) was_stopped: bool,
 }
 
 /// The latest status of the router loop.

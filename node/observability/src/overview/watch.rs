@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use throng_ops::members::NodeView;
 use throng_router::{RouterHandle, ShardStatus};
+use throng_router_core::Pressure;
 use throng_runtime::unix_millis;
 use tokio::sync::watch;
 
@@ -24,6 +25,10 @@ pub(super) struct Known {
     pub(super) router: Option<RouterReport>,
     /// Includes nodes that have left recently.
     pub(super) nodes: Vec<NodeView>,
+    /// When the cluster was founded, Unix milliseconds.
+    pub(super) founded_ms: Option<u64>,
+    /// The router checks more often than the history, which may miss the moment at which the disk became full.
+    pub(super) is_disk_full: bool,
     /// The entry of the metadata group at which `nodes` was read.
     applied: Option<u64>,
     /// Number of shards that this node leads.
@@ -58,6 +63,7 @@ impl Known {
             self.router.get_or_insert_default().is_hanging = true;
             return;
         };
+        self.is_disk_full = status.pressures.contains(&Pressure::Disk);
         let own = self.router.get_or_insert_default();
         own.is_hanging = false;
         own.is_busy = !status.pressures.is_empty();
@@ -75,6 +81,7 @@ impl Known {
         {
             self.changes(&view.nodes).for_each(|text| sources.events.note(text));
             self.nodes = view.nodes;
+            self.founded_ms = view.founded_ms;
             self.applied = applied;
         }
     }

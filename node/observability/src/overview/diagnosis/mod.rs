@@ -11,6 +11,7 @@ mod disk;
 mod failover;
 mod gateways;
 mod replicas;
+mod restarts;
 mod slow;
 mod stretch;
 #[cfg(test)]
@@ -56,7 +57,8 @@ pub(super) fn is_degraded(cluster: &Cluster) -> bool {
     verdicts(cluster, suffering).any(|verdict| matches!(verdict.level, Level::Down | Level::Degraded))
 }
 
-/// Returns a record of each fault of the present, and of each recent time in which messages were slow.
+/// Returns a record of each fault of the present, of each recent time in which messages were slow, and of restarts
+/// after a failure.
 pub(super) fn incidents(cluster: &Cluster) -> Vec<Incident> {
     let minority = cluster.minority();
     let record = |Diagnosis { level, headline, reason, stages, node, cause, .. }, counts: Counts| Incident {
@@ -100,7 +102,12 @@ pub(super) fn incidents(cluster: &Cluster) -> Vec<Incident> {
             ..record(episode.verdict(cluster, counts), counts)
         }
     });
-    faults.into_iter().chain(episodes).collect()
+    faults
+        .into_iter()
+        .chain(episodes)
+        .chain(restarts::outage(cluster))
+        .chain(restarts::lost_disks(cluster))
+        .collect()
 }
 
 type Rule = fn(&Cluster) -> Option<Diagnosis>;
