@@ -368,6 +368,20 @@ pub struct RouterView {
     pub is_stalled: bool,
 }
 
+impl RouterView {
+    /// Names the shards whose replicas here are suspect. The metadata has the number after the last shard.
+    pub fn name_suspects(&self) -> String {
+        let suspects = &self.store.suspects;
+        let shards = suspects.iter().filter(|shard| (**shard as usize) < self.shards);
+        let shards: Vec<String> = shards.map(ToString::to_string).collect();
+        let parts = [
+            (!shards.is_empty()).then(|| format!("shards {}", shards.join(", "))),
+            (shards.len() < suspects.len()).then(|| "the metadata".to_owned()),
+        ];
+        parts.into_iter().flatten().collect::<Vec<_>>().join(" and ")
+    }
+}
+
 /// The members of a Raft group in `/status`, as of the newest entry that was applied here.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct GroupView {

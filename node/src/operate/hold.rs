@@ -62,8 +62,7 @@ async fn channel(args: &HoldArgs) -> Result<ChannelId, Failure> {
 pub(crate) fn clear_suspects(args: &ClearSuspectsArgs) -> Result<(), Failure> {
     let ops = args.ops;
     let status = client::status(ops)?;
-    let suspects = status.router.map(|router| router.store.suspects).unwrap_or_default();
-    if suspects.is_empty() {
+    let Some(router) = status.router.filter(|router| !router.store.suspects.is_empty()) else {
         let node = status.ready.node;
         let others = holders_of_suspects(ops, &status.cluster);
         if !others.is_empty() {
@@ -74,14 +73,14 @@ pub(crate) fn clear_suspects(args: &ClearSuspectsArgs) -> Result<(), Failure> {
         }
         outln!("node {node} has no suspect replicas");
         return Ok(());
-    }
-    let lines: Vec<_> = suspects.iter().map(ToString::to_string).collect();
+    };
+    let lines: Vec<_> = router.store.suspects.iter().map(ToString::to_string).collect();
     if !args.yes {
         return Err(Failure::Config(format!(
-            "the replicas of shards {} on node {} may have lost entries that they acknowledged. They recover by themselves as \
+            "the replicas of {} on node {} may have lost entries that they acknowledged. They recover by themselves as \
              soon as the other replicas form a majority. Trusting them before that can lose messages: use --yes only if the \
              missing nodes are gone for good",
-            lines.join(", "),
+            router.name_suspects(),
             status.ready.node
         )));
     }

@@ -26,11 +26,24 @@ pub(crate) fn wait(args: &WaitArgs) -> Result<(), Failure> {
     match await_settled(|| args.ops, timeout, timeout) {
         Ok(()) => {
             outln!("the cluster has settled after {:.1?}", begun.elapsed());
+            hint_at_idle_nodes(args.ops);
             Ok(())
         }
         Err(Unsettled(reason)) => {
             Err(Failure::NotReady(format!("the cluster has not settled within {} s: {reason}", args.timeout)))
         }
+    }
+}
+
+/// A node that has returned after its replacement gets no shards by itself.
+fn hint_at_idle_nodes(ops: SocketAddr) {
+    let Ok(view) = client::cluster(ops) else { return };
+    let leaving = view.nodes.iter().filter(|it| it.state == "leaving").map(|it| it.node);
+    for node in leaving.filter(|node| view.shards_of(*node) == 0) {
+        noteln!(
+            "node {node} runs without shards; `throng cluster stay {node}` gives it shards again, and `throng cluster leave \
+             {node}` removes it"
+        );
     }
 }
 

@@ -85,9 +85,9 @@ fn describe(status: &Status) -> String {
             &format!("  links     up to nodes {:?}, {} gateway loops\n", router.links_up, router.gateways);
         if !router.store.suspects.is_empty() {
             text += &format!(
-                "  SUSPECT   the replicas of shards {:?} here may have lost acknowledged entries, and do not count \
+                "  SUSPECT   the replicas of {} here may have lost acknowledged entries, and do not count \
                  towards majorities until a leader has cleared them\n",
-                router.store.suspects
+                router.name_suspects()
             );
         }
         if let Some(log) = status.log.filter(|log| log.over_budget_bytes > 0) {

@@ -1,5 +1,7 @@
 //! The page, the alerts, `verify` and `cluster wait` agree on the replicas that could vote.
 
+mod disks;
+
 use std::ffi::OsStr;
 use std::fs;
 use std::process::Command;
@@ -37,6 +39,9 @@ fn replicas_that_stay_suspect_are_named_everywhere_until_they_can_vote() {
     let [first, second, third] = rig::settled([0, 1, 2].map(&start));
     let verify = || throng(&["verify", "--no-scrub", "--ops", &first.ops(), "--data-dir", path(dir.path())]);
     await_majorities(&first);
+    let clear = |node: &Node| throng(&["clear-suspects", "--ops", &node.ops()]);
+    let said = clear(&first);
+    assert_eq!((said.code, &*said.stdout), (Some(0), "node 1 has no suspect replicas\n"));
 
     // Node 3 loses its disk while node 2 is down, so no leader can clear it.
     let emptied = third.data.clone();
@@ -54,6 +59,8 @@ fn replicas_that_stay_suspect_are_named_everywhere_until_they_can_vote() {
     let suspects = || first.metric("throng_replicas_missing{reason=\"suspect\"}").ok();
     wait("four shards and the metadata are counted", || (suspects() == Some(5)).then_some(()));
     assert_eq!(rig::get(&third.ops(), "/readyz").status, 503);
+    assert_refused(&clear(&first), 1, &["node 1 has no suspect replicas", "They are on node 3"]);
+    assert_refused(&clear(&third), 2, &["shards 0, 1, 2, 3 and the metadata on node 3"]);
 
     let _second = start(1);
     first.settle();

@@ -42,6 +42,8 @@ fn a_dead_node_is_replaced_once_there_is_room_and_no_drain_and_can_return() {
     wait("it asks to stay", || {
         rig::status(&first.ops())?["health"]["membership"].as_str()?.find("cluster stay 1")
     });
+    let said = rig::throng(&["cluster", "wait", "--ops", &second.ops()]);
+    assert!(said.code == Some(0) && said.stdout.contains("`throng cluster stay 1`"), "{}", said.stdout);
     operate(&["cluster", "stay", "1"]);
     assert!(rig::run(&mut chat("history", &first)).stdout.contains("before"));
 }

@@ -61,7 +61,7 @@ fn begin(
 /// Describes the drain that is about to begin.
 fn announce(node: u64, sessions: u64, endpoints: &[String]) -> String {
     let mut text = format!(
-        "node {node} refuses new clients until `throng drain --undo` and moves its {sessions} sessions to\n"
+        "node {node} refuses new clients until `throng drain --undo` or its restart, and moves its {sessions} sessions to\n"
     );
     for (transport, is_quic) in [("WebSocket", false), ("QUIC", true)] {
         let fits = endpoints.iter().filter(|url| url.starts_with("quic:") == is_quic);
@@ -108,7 +108,7 @@ mod tests {
         let text = announce(2, 40, &["wss://b.example:4400/v1/ws".to_owned()]);
         for part in [
             "node 2",
-            "--undo",
+            "--undo` or its restart",
             "40 sessions",
             "WebSocket  wss://b.example:4400/v1/ws",
             "QUIC       the address",
