@@ -25,6 +25,8 @@ tests:
       - series: 'throng_messages_late_total{cluster="main", instance="a", job="throng"}'
         values: '0+5x30'
       - series: 'throng_refusals_total{cluster="main", instance="a", job="throng", reason="busy"}'
+        values: '0+900x30'
+      - series: 'throng_messages_refused_total{cluster="main", instance="a", job="throng"}'
         values: '0+9x30'
       - series: 'throng_refusals_total{cluster="main", instance="a", job="throng", reason="rate_limited"}'
         values: '0+500x30'
@@ -204,7 +206,7 @@ tests:
         values: '0+1000x30'
       - series: 'throng_messages_total{cluster="main", instance="a", job="throng"}'
         values: '0+980x30'
-      - series: 'throng_refusals_total{cluster="main", instance="a", job="throng", reason="unavailable"}'
+      - series: 'throng_messages_refused_total{cluster="main", instance="a", job="throng"}'
         values: '0+20x30'
     promql_expr_test:
       - { eval_time: 5m, expr: 'ALERTS{alertstate="firing"}', exp_samples: [] }
@@ -213,6 +215,21 @@ tests:
         exp_samples:
           - { labels: '{alertname="ThrongLogSyncSlow"}', value: 1 }
           - { labels: '{alertname="ThrongLoopLate"}', value: 1 }
+          - { labels: '{alertname="ThrongSendsRefused"}', value: 1 }
+
+  - name: refused retries fire if no message is stored
+    interval: 1m
+    input_series:
+      - series: 'throng_messages_total{cluster="main", instance="a", job="throng"}'
+        values: '500x30'
+      - series: 'throng_messages_refused_total{cluster="main", instance="a", job="throng"}'
+        values: '3x30'
+      - series: 'throng_refusals_total{cluster="main", instance="a", job="throng", reason="busy"}'
+        values: '0+20x30'
+    promql_expr_test:
+      - eval_time: 6m
+        expr: count by (alertname) (ALERTS{alertstate="firing"})
+        exp_samples:
           - { labels: '{alertname="ThrongSendsRefused"}', value: 1 }
 
   - name: after six good hours, 10 % of late messages fire within a quarter of an hour

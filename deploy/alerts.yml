@@ -22,9 +22,9 @@ groups:
           sum by (cluster) (rate(throng_messages_late_total[6h]))
             / sum by (cluster) (rate(throng_messages_total[6h]) * (1 - throng_objective_ratio))
 
-      # The share of sends that are refused for reasons on the server's side.
+      # The share of messages that are refused for reasons on the server's side. Their retries do not count.
       - record: cluster:throng_sends_refused:rate5m
-        expr: sum by (cluster) (rate(throng_refusals_total{reason=~"unavailable|busy|overloaded|internal"}[5m]))
+        expr: sum by (cluster) (rate(throng_messages_refused_total[5m]))
       - record: cluster:throng_sends_refused:ratio_rate5m
         expr: |
           cluster:throng_sends_refused:rate5m
@@ -100,13 +100,17 @@ groups:
           summary: "{{ $labels.instance }} cannot use the database of accounts, so no one can log in there."
           runbook: "runbook.md#throngdatabasedown"
 
+      # If nothing is stored, clients may send only retries. The share is then 1.
       - alert: ThrongSendsRefused
-        expr: cluster:throng_sends_refused:ratio_rate5m > 0.01
+        expr: |
+          cluster:throng_sends_refused:ratio_rate5m > 0.01
+            or (group by (cluster) (rate(throng_refusals_total{reason=~"unavailable|busy|overloaded|internal"}[5m]) > 0)
+              unless sum by (cluster) (rate(throng_messages_total[5m])) > 0)
         for: 5m
         labels:
           severity: critical
         annotations:
-          summary: "Cluster {{ $labels.cluster }} refuses {{ $value | humanizePercentage }} of all sends."
+          summary: "Cluster {{ $labels.cluster }} refuses {{ $value | humanizePercentage }} of all messages."
           runbook: "runbook.md#throngsendsrefused"
 
       # The median, because a process that has just started or is cut off may have a wrong list.

@@ -197,6 +197,12 @@ impl Sources {
         refused
     }
 
+    /// Counts the messages that were refused through the server's fault. A gateway counts each at its first attempt.
+    pub(crate) fn refused_messages(&self) -> u64 {
+        let of_http = self.http.iter().flat_map(|http| http.figures().refused_sends).map(|(_, count)| count);
+        self.sum(|stats| &stats.failed_sends) + of_http.sum::<u64>()
+    }
+
     pub(crate) fn closes(&self) -> BTreeMap<String, u64> {
         let mut closes = self.by_code(|stats| &stats.closes);
         let lost = self.sum(|stats| &stats.lost);

@@ -43,6 +43,7 @@ fn the_series_of_alerts_exist_from_the_start() {
     for start in [
         "throng_messages_total 0",
         "throng_messages_late_total 0",
+        "throng_messages_refused_total 0",
         "throng_refusals_total{reason=\"busy\"} 0",
         "throng_closes_total{code=\"connection_lost\"} 0",
         "throng_objective_seconds 0.03",

@@ -49,6 +49,7 @@ fn an_api_process_serves_accounts_messages_and_the_app_but_no_sessions() {
     assert_eq!(alice.ask_once("POST", &format!("{channel}/messages"), &[], Some(&lost)).0, 503);
     assert_eq!(alice.ask_once("GET", &format!("{channel}/events"), &[], None).0, 503);
     assert_eq!(api.metric("throng_refusals_total{reason=\"unavailable\"}").ok(), Some(1), "only the message");
+    assert_eq!(api.metric("throng_messages_refused_total").ok(), Some(1));
     assert_eq!(api.terminate(), Some(0));
 }
 

@@ -42,6 +42,7 @@ pub(super) struct Scrape {
     /// Datagrams of WebTransport by their direction.
     pub(super) datagrams: [(&'static str, u64); 2],
     pub(super) signals: [(&'static str, u64); 2],
+    pub(super) refused_messages: u64,
     pub(super) refused_requests: BTreeMap<String, u64>,
     /// The certificates for clients by their names.
     pub(super) certificates: Vec<(String, Option<CertificateLife>)>,
@@ -99,6 +100,7 @@ impl Scrape {
                 ("queued", sources.sum(|stats| &stats.signals)),
                 ("dropped", sources.sum(|stats| &stats.signals_dropped)),
             ],
+            refused_messages: sources.refused_messages(),
             refused_requests: sources.by_code(|stats| &stats.refused_requests),
             probes: sources.probes.totals(),
             has_reload_failed: sources.has_reload_failed.load(Ordering::Relaxed),

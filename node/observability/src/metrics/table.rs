@@ -64,6 +64,11 @@ fn latency() -> Vec<Metric> {
             "Acknowledged messages that missed the objective.",
             Scrape::late_messages,
         ),
+        counter(
+            "throng_messages_refused_total",
+            "Messages refused through the server's fault. Retries of a session do not count again.",
+            |s| Some(s.refused_messages),
+        ),
         labelled(
             Counter,
             "throng_probes_total",
@@ -105,9 +110,13 @@ fn clients() -> Vec<Metric> {
         labelled(Counter, "throng_closes_total", &["code"], "Sessions that ended, by close code.", |s| {
             by_code(&s.status.closes, &[LOST])
         }),
-        labelled(Counter, "throng_refusals_total", &["reason"], "Messages refused, by error code.", |s| {
-            by_code(&s.status.send_refusals, &[])
-        }),
+        labelled(
+            Counter,
+            "throng_refusals_total",
+            &["reason"],
+            "Attempts to send that were refused, by error code.",
+            |s| by_code(&s.status.send_refusals, &[]),
+        ),
         labelled(
             Counter,
             "throng_requests_refused_total",

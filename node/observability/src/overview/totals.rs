@@ -54,12 +54,11 @@ impl Totals {
             disk.is_some_and(|(total, free)| Space { total, free }.is_low(earlier.is_disk_full));
         let refusals = sources.by_code(|stats| &stats.refused_sends);
         let attempts: u64 = SERVER_FAULTS.iter().filter_map(|code| refusals.get(code.label())).sum();
-        totals.counts.refused = sources.sum(|stats| &stats.failed_sends);
-        totals.counts.refused_again = attempts.saturating_sub(totals.counts.refused);
+        totals.counts.refused = sources.refused_messages();
+        totals.counts.refused_again = attempts.saturating_sub(sources.sum(|stats| &stats.failed_sends));
         totals.counts.retried = sources.sum(|stats| &stats.retried_sends);
         if let Some(http) = sources.http.as_ref().map(|http| http.figures()) {
             (totals.logins.accepted, totals.logins.failed) = http.accepted_and_failed_logins;
-            totals.counts.refused += http.refused_sends.iter().map(|(_, count)| count).sum::<u64>();
         }
 
         let mut histograms = BTreeMap::new();
