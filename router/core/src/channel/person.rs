@@ -68,6 +68,7 @@ impl Channel {
         ts: ServerTs,
         actor: &MemberRecord,
         (named, measure): (&MemberRecord, Measure),
+        version: u8,
     ) -> Result<(), Fatal> {
         if matches!(measure, Measure::Role(role) if role > Role::Reader || named.user.is_program()) {
             return Ok(());
@@ -78,7 +79,7 @@ impl Channel {
             return Ok(());
         }
         if named.user.is_program() && !owner_among(&others).is_some_and(MemberRecord::is_proven) {
-            others.extend(self.members.silent_owners(disk, &named.user)?);
+            others.extend(self.members.silent_owners(disk, &named.user, version)?);
         }
         for number in others.iter().map(|other| other.number) {
             let other = self.members.given(disk, number)?; // an earlier step may have removed it

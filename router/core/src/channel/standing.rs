@@ -37,6 +37,7 @@ impl Channel {
         disk: Disk<'_>,
         ts: ServerTs,
         moderate: &Moderate,
+        version: u8,
     ) -> Result<Outcome, Fatal> {
         if (moderate.actor, moderate.measure) == (UserId::SERVICE, Measure::Role(Role::Owner)) {
             return self.appoint_owner(disk, ts, &moderate.user);
@@ -69,7 +70,7 @@ impl Channel {
         if let Err(cause) = self.impose(disk, ts, &actor, &record, moderate.measure)? {
             return Ok(Outcome::Refused(cause));
         }
-        self.extend_measure(disk, ts, &actor, (&record, moderate.measure))?;
+        self.extend_measure(disk, ts, &actor, (&record, moderate.measure), version)?;
         self.outcome(disk, record.number)
     }
 

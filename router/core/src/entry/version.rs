@@ -15,7 +15,8 @@ pub const FIRST_VERSION: u8 = 1;
 /// exercise clusters of two versions.
 pub(crate) const RETENTION_VERSION: u8 = 2;
 
-/// The version from which edits, reactions and replies are recorded in runs for pages of messages, and a thread keeps its author.
+/// The version from which edits, reactions and replies are recorded in runs for pages of messages, a thread keeps its author,
+/// and a sanction against a program searches more ids for its owner.
 pub const HISTORY_VERSION: u8 = 3;
 
 /// Versions of the replicated machines that a node supports.

@@ -129,7 +129,9 @@ impl<S: StateRead> Machines<S> {
             Command::Configure(configure) => self.configure(shard, ts, &configure, effects),
             Command::Moderate(moderate) => {
                 let of = (moderate.channel, moderate.tenant);
-                self.change(shard, of, effects, |channel, disk| channel.moderate(disk, ts, &moderate))
+                self.change(shard, of, effects, |channel, disk| {
+                    channel.moderate(disk, ts, &moderate, version)
+                })
             }
             Command::Read(read) => self.read(shard, ts, &read, effects),
             Command::Flag(flag) => self.flag(shard, ts, &flag, effects),

@@ -132,7 +132,15 @@ impl<S: StateRead> Router<S> {
             }
             _ => match self.command_for(shard, request) {
                 Some((key, command)) => {
-                    self.command(shard, link, id, key, None, |entry| entry.push(&command))
+                    // Until every node has this version, sanctions search fewer ids for the owner of a program.
+                    let is_sanction = matches!(&command, Command::Moderate(it) if it.user.is_program());
+                    let is_newer = is_sanction && self.allows(HISTORY_VERSION);
+                    self.command(shard, link, id, key, None, |entry| {
+                        entry.push(&command);
+                        if is_newer {
+                            entry.require(HISTORY_VERSION);
+                        }
+                    })
                 }
                 None => self.outputs.refuse(&link, id, Cause::UnknownRequest, 0),
             },

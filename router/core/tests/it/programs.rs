@@ -1,7 +1,7 @@
 //! A person cannot get around a sanction with bots (SPEC W-MOD-8).
 
 use throng_router_core::Outcome;
-use throng_router_core::entry::{Command, Moderate};
+use throng_router_core::entry::{Command, HISTORY_VERSION, Moderate};
 use throng_wire::frame::{ChannelClass, Measure, Role};
 use throng_wire::ids::{ServerTs, Tenant, UserId};
 use throng_wire::limits::PROGRAMS_PER_PERSON_MAX;
@@ -208,6 +208,25 @@ fn a_sanction_against_a_bot_reaches_an_owner_who_has_been_silent() {
                 scene.moderate(2, bot(4, 1), measure);
                 assert_eq!(scene.send(user(4)), refused(code));
             }
+        }
+    }
+}
+
+#[test]
+fn former_members_do_not_hide_a_silent_owner() {
+    for version in [HISTORY_VERSION - 1, HISTORY_VERSION] {
+        for mut scene in scenes() {
+            scene.replica.version = version;
+            let mut decoy = user(4).person().ids().0;
+            for number in 0..70 {
+                decoy.0[15] = number;
+                scene.replica.one(join(channel(1), user(3), decoy));
+                scene.replica.one(leave(channel(1), user(1), decoy));
+            }
+            scene.join_and_send(bot(4, 1));
+            scene.apply(join(channel(1), user(3), user(4)));
+            scene.moderate(2, bot(4, 1), BAN);
+            assert_eq!(is_new(&scene.send(user(4))), version < HISTORY_VERSION);
         }
     }
 }

@@ -28,10 +28,10 @@ pub(crate) use index::Entry;
 pub(crate) use record::{Added, Left, MemberRecord};
 
 use crate::codec::{Corrupt, Reader, put_var};
-use crate::entry::Field;
+use crate::entry::{Field, HISTORY_VERSION};
 use crate::fatal::Fatal;
 use crate::hash::{self, Keyed};
-use crate::limits::{INBOX_FANOUT_MEMBERS_MAX, MEMBERS_CACHED, MEMBERS_EVER_MAX};
+use crate::limits::{INBOX_FANOUT_MEMBERS_MAX, MEMBERS_CACHED, MEMBERS_EVER_MAX, PERSON_IDS_SEARCHED_MAX};
 use crate::state::batch::Batch;
 use crate::state::keys::{self, Replica};
 use crate::state::read_all;
@@ -183,8 +183,14 @@ impl Members {
 
     /// The present members who may be the owner of a program, and have shown no sign of life. No list has them, so this
     /// searches the first ids of the person.
-    pub(crate) fn silent_owners(&self, disk: Disk<'_>, program: &UserId) -> Result<Vec<MemberRecord>, Fatal> {
-        let limit = 2 * PROGRAMS_PER_PERSON_MAX;
+    pub(crate) fn silent_owners(
+        &self,
+        disk: Disk<'_>,
+        program: &UserId,
+        version: u8,
+    ) -> Result<Vec<MemberRecord>, Fatal> {
+        let found_max = 2 * PROGRAMS_PER_PERSON_MAX;
+        let limit = if version >= HISTORY_VERSION { PERSON_IDS_SEARCHED_MAX } else { found_max };
         let (first, last) = program.person().ids();
         let [low, high] = [first, last].map(|id| keys::member_number(disk.1, &self.channel, &id));
         let rows = disk.0.scan(Table::Objects, &low, &high, limit)?;
@@ -195,6 +201,7 @@ impl Members {
         numbers.extend(self.cache.borrow().numbers.iter().filter(|(id, _)| (first..last).contains(id)));
         let mut records = self.all_given(disk, &Vec::from_iter(numbers.into_values().take(limit)))?;
         records.retain(|it| it.is_present() && !it.user.is_program() && !it.is_proven());
+        records.truncate(found_max);
         Ok(records)
     }
 
