@@ -52,6 +52,17 @@ function stage(options: Partial<ConnectOptions> = {}) {
   return { server, group, last, react, start };
 }
 
+/** The same group with its timeline open, and a window on its older messages. */
+async function stageWindow() {
+  const { server, group, last, react, start } = stage({ summaries: true });
+  const { client, channel } = start();
+  await open(channel);
+  const part = timelineWindow(client, group.id);
+  part.subscribe(() => {});
+  await part.moveTo(last - 110);
+  return { server, group, last, react, channel, part };
+}
+
 test("a reaction counts once, whether it arrives before its page, after it, or within it", async () => {
   const { server, last, react, start } = stage();
   const { channel } = start();
@@ -79,12 +90,7 @@ test("a reaction counts once, whether it arrives before its page, after it, or w
 });
 
 test("cached events are continued by every event, or dropped after a long gap", async () => {
-  const { server, group, last, react, start } = stage({ summaries: true });
-  const { client, channel } = start();
-  await open(channel);
-  const part = timelineWindow(client, group.id);
-  part.subscribe(() => {});
-  await part.moveTo(last - 110);
+  const { server, group, last, react, channel, part } = await stageWindow();
   const miss = async (count: number) => {
     const { frames } = server.session;
     await until(() => !channel.events.snapshot.loading);
@@ -102,12 +108,7 @@ test("cached events are continued by every event, or dropped after a long gap", 
 });
 
 test("a window loads again what a page of messages has changed behind its back", async () => {
-  const { server, group, last, react, start } = stage({ summaries: true });
-  const { client, channel } = start();
-  await open(channel);
-  const part = timelineWindow(client, group.id);
-  part.subscribe(() => {});
-  await part.moveTo(last - 110);
+  const { server, group, last, react, part } = await stageWindow();
   for (let at = 0; at < 201; at++) react(last - 110, true);
   server.session.send("LAGGED", { all: false, channel: group.id, head: group.events.length });
   await until(() => messagesOf(part).find(({ seq }) => seq === last - 110)?.reactions[0]?.count === 201);
