@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use throng_base::planted::{Bug, is_planted};
 use throng_wire::NodeId;
 
-/// The members of the cluster, as far as one node knows them.
+/// The members of the cluster that one node knows.
 #[derive(Clone, Debug)]
 pub struct Membership {
     nodes: BTreeSet<NodeId>,

@@ -35,7 +35,7 @@ impl Recovered {
     }
 }
 
-/// What a node was when its disk was formatted. It decides what a group without any record means.
+/// The position of a node in its cluster when its disk was formatted. It decides what a group without any record means.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
     /// A founder: it has a replica of each founding group, which is new or was lost.

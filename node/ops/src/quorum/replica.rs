@@ -5,7 +5,7 @@ use crate::status::RouterView;
 /// How many entries a replica may lack if no leader judges it. Leaders use the same number to promote a learner.
 const LAG_MAX: u64 = 4_096;
 
-/// What a node reports about its replica of a shard.
+/// A node's report about its replica of a shard.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Replica<'a> {
     pub(super) node: u64,
