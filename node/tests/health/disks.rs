@@ -39,7 +39,7 @@ fn resize(node: &Node, size: &str) {
     output_of(&mut command).expect("resized");
 }
 
-/// Prepares three nodes, of which the third has a disk of this size once `is_mounted` says so.
+/// Prepares three nodes, of which the third gets a disk of this size if `is_mounted` is true at its start.
 fn cluster<F: Fn() -> bool>(
     dir: &Path,
     size: &'static str,
