@@ -635,10 +635,14 @@ impl Group {
     }
 
     /// Adds everything that must be durable to the open group commit, and keeps in memory what raft will read. A change
-    /// of only the commit index is not urgent and is written with the group's next record.
+    /// of only the commit index is written with the group's next record, unless it commits a change of members: an idle
+    /// replica that forgot its promotion in a crash could not replace the voters before it.
     fn save(&mut self, ready: &mut Ready, persists: &mut Persists) {
         let entries = ready.take_entries();
-        if !ready.must_sync() {
+        let changes_members = |entry: &eraftpb::Entry| {
+            entry.entry_type == eraftpb::EntryType::EntryConfChangeV2 && entry.index > self.saved.commit
+        };
+        if !ready.must_sync() && !ready.committed_entries().iter().any(changes_members) {
             assert!(entries.is_empty(), "entries must always be synced");
             return;
         }

@@ -83,14 +83,24 @@ fn the_last_member_learns_from_removed_members_that_they_have_left() {
         let others = (0..3).filter(|node| *node != leader);
         let removals = others.map(|node| ConfStep::Remove(peer(&world, node))).collect();
         change(&mut world, removals);
-        world.run(SECOND);
-        // The end of the joint configuration is in its log, but not known to be committed.
+        // The end of the joint configuration is in its log, but it has yet to write that this is committed.
         world.crash(leader);
+        world.run(SECOND);
         world.start(leader);
         world.until("leadership", 5 * SECOND, |world| world.serving(SHARD) == Some(leader));
         assert_eq!(voters(&world), [leader as u64 + 1]);
         write(&mut world, 3);
     }
+}
+
+#[test]
+fn idle_replicas_remember_their_promotion_after_a_crash() {
+    let mut world = world(1, 3, 1);
+    (1..3).for_each(|node| add(&mut world, node));
+    world.run(SECOND);
+    (0..3).for_each(|node| world.crash(node));
+    (1..3).for_each(|node| world.start(node));
+    world.until("leadership without the founder", 5 * SECOND, |world| world.serving(SHARD).is_some());
 }
 
 #[test]
