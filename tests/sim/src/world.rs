@@ -87,16 +87,28 @@ const SPLIT_SEEDS: u64 = 8;
 /// Seeds that are multiples of the first have an encrypted group. In those of the second, a device sleeps for 1,000 messages.
 const ENCRYPTED_SEEDS: [u64; 2] = [25, 125];
 
+/// In seeds that are multiples of this, two nodes join early and a disk is lost, so that newer nodes lead the metadata.
+const GROWING_SEEDS: u64 = 11;
+
 impl Scenario {
     /// Draws a scenario.
     pub fn draw(seed: u64) -> Self {
         let mut rng = Rng::new(seed);
-        let plan = FaultPlan::draw(&mut rng.fork(1));
+        let mut plan = FaultPlan::draw(&mut rng.fork(1));
+        let is_growing = seed.is_multiple_of(GROWING_SEEDS);
+        if is_growing {
+            plan.change_every = Duration::from_millis(100);
+            plan.empty_every = plan.duration;
+        }
         let has_many_chats = !plan.stall_every.is_zero() && rng.fork(2).chance(500_000);
         Self {
             seed,
             nodes: [1, 3, 3, 3, 3, 3, 3, 3, 3, 5][rng.below(10) as usize],
-            spares: if plan.change_every.is_zero() { 0 } else { rng.between(0, 2) as usize },
+            spares: if plan.change_every.is_zero() {
+                0
+            } else {
+                rng.between(if is_growing { 2 } else { 0 }, 2) as usize
+            },
             shards: (rng.between(1, 6) as u32).max(if seed.is_multiple_of(SPLIT_SEEDS) { 64 } else { 0 }),
             clients: rng.between(2, 8) as usize,
             channels: rng.between(1, 6) as usize * if has_many_chats { 10 } else { 1 },

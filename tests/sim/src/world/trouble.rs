@@ -253,6 +253,10 @@ impl World {
 
     /// Ends all faults. From here on, the cluster must make progress.
     pub(crate) fn end_faults(&mut self) {
+        // Further faults could free a node that is stuck, for example by moving a leader.
+        if !self.scenario.plan.empty_every.is_zero() && self.rng.chance(500_000) {
+            self.empty_disk(false);
+        }
         self.calm = true;
         self.net.heal();
         self.after(Duration::ZERO, Event::Sync);
