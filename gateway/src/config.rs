@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use throng_base::Full;
 use throng_gateway_core::{Claims, Denial, GatewayConfig};
-use throng_runtime::PeerAddress;
 use throng_runtime::follow::Followed;
 use throng_runtime::tls::PeerTls;
+use throng_runtime::{Founding, PeerAddress};
 use throng_wire::link::{GatewayId, ToRouter};
 use throng_wire::{Epoch, NodeId};
 
@@ -48,6 +48,8 @@ pub struct RemoteRouters {
     pub shards: u32,
     /// History epoch of the cluster. A node that was restored into another epoch is refused.
     pub epoch: Epoch,
+    /// A node that has founded the cluster a second time is refused.
+    pub founding: Founding,
     /// Name of this gateway, for the logs of the nodes.
     pub name: String,
     /// Credentials for the links. Without them, links are unencrypted (loopback only).

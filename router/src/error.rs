@@ -28,6 +28,9 @@ pub enum RouterError {
     /// This node has no data, and took its cluster for a new one. It has to be formatted again, as a member.
     #[error("node {0} shows that this cluster exists already and was restored from a backup")]
     Restored(NodeId),
+    /// This node has founded its cluster a second time. It has to give up its data, and return as a member.
+    #[error("node {0} shows that this cluster existed before this node founded it")]
+    Superseded(NodeId),
     /// The poller is broken.
     #[error("router loop: epoll: {0}")]
     Poller(std::io::Error),

@@ -7,14 +7,15 @@ use std::time::Duration;
 use bytes::Bytes;
 use throng_base::{Instant, Key, Slab};
 use throng_router_core::loops::{LoopId, Loops};
-use throng_router_core::meta::{MetaCommand, read_entry};
+use throng_router_core::meta::MetaCommand;
 use throng_router_core::{Admission, Membership, PeerMessage};
-use throng_runtime::tls::{PeerKind, PeerName, PeerTls};
-use throng_runtime::{Accepted, FrameLink, LinkError, Poller, Stream, accept, wall_clock};
+use throng_runtime::tls::PeerTls;
+use throng_runtime::{Accepted, Founding, FrameLink, LinkError, Poller, Stream, accept, wall_clock};
 use throng_wire::link::{GatewayId, ToGateway, ToRouter};
 use throng_wire::peer::{PeerFrame, PeerHello, PeerRefused, PeerRole, RouterMessage};
-use throng_wire::{Code, NodeId};
+use throng_wire::{Code, NodeId, ServerTs};
 
+use crate::greeting::{impostor, is_superseded, join_of, refusal};
 use crate::limits::{HELLO_TIMEOUT, INBOUND_MAX, INBOUND_SILENCE_MAX, LINK_LIMITS, UNIDENTIFIED_MAX};
 use crate::membership;
 use crate::refusals::Refusals;
@@ -33,6 +34,8 @@ struct Connection {
     link: FrameLink,
     address: SocketAddr,
     identity: Identity,
+    /// The founding that its hello has named.
+    founded: Option<ServerTs>,
     /// When something last arrived.
     heard: Instant,
 }
@@ -61,6 +64,8 @@ pub(crate) enum Arrived {
     Join(Key, u64, MetaCommand),
     /// A node of this cluster that is in another history epoch.
     OtherEpoch(NodeId),
+    /// A node of the cluster that this node has founded a second time.
+    OlderFounding(NodeId),
 }
 
 /// A connection on its way to its loop, with the frames that followed its hello.
@@ -72,6 +77,7 @@ pub(crate) struct Inbound {
     listener: Option<TcpListener>,
     loops: Loops,
     hello: PeerHello,
+    pub(crate) founding: Founding,
     /// Our credentials. Without them, links are not encrypted.
     tls: Option<PeerTls>,
     members: Membership,
@@ -92,6 +98,7 @@ impl Inbound {
         listener: Option<TcpListener>,
         loops: Loops,
         hello: PeerHello,
+        founding: Founding,
         tls: Option<PeerTls>,
         members: Membership,
     ) -> Self {
@@ -101,6 +108,7 @@ impl Inbound {
             listener,
             loops,
             hello,
+            founding,
             tls,
             members,
             is_registry_current: false,
@@ -112,7 +120,8 @@ impl Inbound {
         }
     }
 
-    /// Updates the membership. Closes links of nodes that have left the cluster, and those of their gateways.
+    /// Updates the membership. Closes links of nodes that have left the cluster, those of their gateways, and those
+    /// that came from another founding before this node knew its own.
     pub(crate) fn set_members(
         &mut self,
         nodes: impl Iterator<Item = NodeId>,
@@ -131,7 +140,11 @@ impl Inbound {
             let node = membership::node_of(c.link.peer_name(), role);
             node.is_some_and(|node| self.members.admission(node) == Admission::Departed)
         };
-        let left = self.connections.iter().filter(|(_, c)| has_left(c)).map(|(key, _)| key);
+        let left = self
+            .connections
+            .iter()
+            .filter(|(_, c)| has_left(c) || !self.founding.accepts(c.founded))
+            .map(|(key, _)| key);
         for key in left.collect::<Vec<_>>() {
             self.close(key, arrived);
         }
@@ -205,7 +218,9 @@ impl Inbound {
         };
         let link = FrameLink::new(stream, session, LINK_LIMITS);
         let identity = Identity::Unknown { deadline: now + HELLO_TIMEOUT };
-        let Ok(key) = self.connections.insert(Connection { link, address, identity, heard: now }) else {
+        let Ok(key) =
+            self.connections.insert(Connection { link, address, identity, founded: None, heard: now })
+        else {
             return tracing::warn!(%address, "peer connection refused: {INBOUND_MAX} are open");
         };
         let connection = self.connections.get_mut(key).expect("inserted just now");
@@ -413,15 +428,20 @@ impl Inbound {
     ) -> bool {
         let Some(connection) = self.connections.get_mut(key) else { return false };
         let name = connection.link.peer_name();
+        self.hello.founded = self.founding.get();
+        connection.founded = hello.founded;
         if let PeerRole::Node(node) = hello.role
-            && self.is_blank
-            && hello.cluster == self.hello.cluster
-            && hello.epoch != self.hello.epoch
             && name.is_none_or(|name| impostor(name, &self.hello, hello.role).is_none())
         {
             // A refusal would keep that node from dialling again for several seconds.
-            arrived.push(Arrived::OtherEpoch(node));
-            return false;
+            if self.is_blank && hello.cluster == self.hello.cluster && hello.epoch != self.hello.epoch {
+                arrived.push(Arrived::OtherEpoch(node));
+                return false;
+            }
+            if is_superseded(&self.hello, hello, wall_clock::unix_millis()) {
+                arrived.push(Arrived::OlderFounding(node));
+                return false;
+            }
         }
         let conflict = |reason| PeerRefused { code: Code::CONFLICT, reason };
         let refused = refusal(&self.hello, hello)
@@ -484,106 +504,15 @@ impl Inbound {
     }
 }
 
-/// Why a peer is refused: its cluster, format or protocol differs. Gateways and nodes without a number bring no data,
-/// so they may omit the cluster id and learn it from the answer.
-fn refusal(own: &PeerHello, peer: &PeerHello) -> Option<String> {
-    let brings_nothing = matches!(peer.role, PeerRole::Gateway(_) | PeerRole::Node(NodeId(0)));
-    let open = brings_nothing && peer.cluster == [0; 16];
-    if own.versions.negotiate(peer.versions).is_none() {
-        return Some(format!(
-            "no common version of the peer protocol: this node speaks {}, the peer {}. Upgrade the older program",
-            own.versions, peer.versions
-        ));
-    }
-    if peer.role == PeerRole::Unknown {
-        return Some("a newer version with a role that this node does not know".into());
-    }
-    if peer.cluster != own.cluster && !open {
-        return Some("wrong cluster: the cluster ids differ".into());
-    }
-    if peer.shards != own.shards && !open {
-        return Some(format!(
-            "the peer was formatted with {} shards, this cluster has {}",
-            peer.shards, own.shards
-        ));
-    }
-    if peer.epoch != own.epoch && !open {
-        return Some(format!(
-            "the peer is in history epoch {}, this cluster in {}: one of them was restored from a backup",
-            peer.epoch, own.epoch
-        ));
-    }
-    if peer.role == own.role {
-        return Some("two nodes have the same number".into());
-    }
-    None
-}
-
-/// Why a hello does not match the certificate of the connection. A node's gateway loops use the node's certificate; a
-/// gateway's certificate is valid only for gateways.
-fn impostor(name: PeerName, own: &PeerHello, role: PeerRole) -> Option<String> {
-    if name.cluster != own.cluster {
-        return Some("its certificate belongs to another cluster".into());
-    }
-    match (name.kind, role) {
-        // The requested number is checked when the node asks for it.
-        (PeerKind::Node(_), PeerRole::Node(NodeId(0))) => None,
-        (PeerKind::Node(certified), PeerRole::Node(node)) if certified != node => {
-            Some(format!("it identifies as node {node}, but its certificate belongs to node {certified}"))
-        }
-        (PeerKind::Gateway, PeerRole::Node(node)) => {
-            Some(format!("it identifies as node {node}, but its certificate belongs to a gateway"))
-        }
-        (PeerKind::Node(_), PeerRole::Node(_)) | (_, PeerRole::Gateway(_) | PeerRole::Unknown) => None,
-    }
-}
-
-/// Decodes and checks the command of a node that wants to join. It must be a registration, with the number in the
-/// node's certificate if there is one. If the node listens on all interfaces, it is registered with the IP address of
-/// its connection.
-fn join_of(command: &[u8], name: Option<PeerName>, from: SocketAddr) -> Result<MetaCommand, &'static str> {
-    let (_, commands) = read_entry(command).map_err(|_| "malformed command")?;
-    let [MetaCommand::Register { number, node }] = &commands[..] else {
-        return Err("a node without a number may only ask for one");
-    };
-    let number = match name.map(|name| name.kind) {
-        None => *number,
-        Some(PeerKind::Node(certified)) if number.is_none_or(|number| number == certified) => Some(certified),
-        Some(PeerKind::Node(_)) => {
-            return Err("it asks for a number that differs from the one in its certificate");
-        }
-        Some(PeerKind::Gateway) => return Err("its certificate belongs to a gateway"),
-    };
-    let mut node = node.clone();
-    node.complete(from);
-    Ok(MetaCommand::Register { number, node })
-}
-
 #[cfg(test)]
 mod tests {
     use std::io::Write;
 
     use bytes::BytesMut;
-    use throng_router_core::meta::{JoinId, Registration, Versions, write_entry};
     use throng_runtime::{Interest, ListenOptions, listen};
-    use throng_wire::link::GatewayId;
-    use throng_wire::peer::PeerVersions;
-    use throng_wire::{Epoch, ServerTs};
 
     use super::*;
-
-    fn hello(role: PeerRole) -> PeerHello {
-        PeerHello {
-            versions: PeerVersions::OURS,
-            role,
-            cluster: [1; 16],
-            shards: 8,
-            epoch: Epoch(1),
-            node_name: String::new(),
-            address: None,
-            first_shard: throng_wire::ShardId(0),
-        }
-    }
+    use crate::greeting::tests::hello;
 
     #[test]
     fn messages_of_newer_gateways_do_not_end_the_link() {
@@ -599,6 +528,7 @@ mod tests {
             Some(listener),
             Loops::new(1, throng_router_core::Layout::founding(8)),
             hello(PeerRole::Node(own)),
+            Founding::of_node(),
             None,
             members,
         );
@@ -627,81 +557,5 @@ mod tests {
         assert!(matches!(arrived[0], Arrived::GatewayUp(GatewayId(5), _)));
         assert!(matches!(&arrived[1], Arrived::Gateway(_, _, taken) if *taken == messages));
         assert_eq!((inbound.unknown(), inbound.connections.len()), (3, 1));
-    }
-
-    #[test]
-    fn peers_without_a_common_version_or_with_an_unknown_role_are_refused_in_one_sentence() {
-        let own = hello(PeerRole::Node(NodeId(1)));
-        let peer = hello(PeerRole::Node(NodeId(2)));
-        assert_eq!(refusal(&own, &peer), None);
-        let newer = PeerVersions { min: PeerVersions::OURS.max + 1, max: PeerVersions::OURS.max + 2 };
-        let refused = refusal(&own, &PeerHello { versions: newer, ..peer }).expect("no common version");
-        assert!(refused.contains("this node speaks 1, the peer 2 to 3"), "{refused}");
-        let refused = refusal(&own, &hello(PeerRole::Unknown)).expect("an unknown role");
-        assert!(refused.contains("a role that this node does not know"), "{refused}");
-    }
-
-    #[test]
-    fn a_hello_must_match_the_certificate_of_its_connection() {
-        let cluster = [1; 16];
-        let other = [2; 16];
-        let own = hello(PeerRole::Node(NodeId(1)));
-        let [two, three] = [2, 3].map(|number| PeerRole::Node(NodeId(number)));
-        let loops = PeerRole::Gateway(GatewayId(7));
-        let node = PeerName { cluster, kind: PeerKind::Node(NodeId(2)) };
-        let gateway = PeerName { cluster, kind: PeerKind::Gateway };
-        let foreign = PeerName { cluster: other, ..node };
-        for (name, role, refused) in [
-            (node, two, None),
-            (node, loops, None),
-            (gateway, loops, None),
-            (node, three, Some("node 3, but its certificate belongs to node 2")),
-            (gateway, two, Some("belongs to a gateway")),
-            (foreign, two, Some("another cluster")),
-            (foreign, loops, Some("another cluster")),
-        ] {
-            let said = impostor(name, &own, role);
-            assert_eq!(said.is_some(), refused.is_some(), "{name} as {role:?}");
-            assert!(said.unwrap_or_default().contains(refused.unwrap_or_default()), "{name} as {role:?}");
-        }
-    }
-
-    #[test]
-    fn a_node_joins_under_the_number_of_its_certificate() {
-        let from = SocketAddr::from(([10, 0, 0, 4], 50_000));
-        let node = Registration {
-            join: JoinId([3; 16]),
-            peer: ([0, 0, 0, 0], 4401).into(),
-            client: None,
-            ops: Some(([0, 0, 0, 0], 4402).into()),
-            zone: String::new(),
-            certificate: String::new(),
-            speaks: Versions { oldest: 1, newest: 1 },
-        };
-        let asks = |number: Option<u64>| {
-            let number = number.map(NodeId);
-            write_entry(&[MetaCommand::Register { number, node: node.clone() }], ServerTs(0))
-        };
-        let got = |number, name: Option<PeerKind>| {
-            let name = name.map(|kind| PeerName { cluster: [1; 16], kind });
-            join_of(&asks(number), name, from).map(|command| match command {
-                MetaCommand::Register { number, node } => {
-                    assert_eq!(
-                        (node.peer, node.ops),
-                        (([10, 0, 0, 4], 4401).into(), Some(([10, 0, 0, 4], 4402).into()))
-                    );
-                    number.map(|number| number.0)
-                }
-                other => panic!("{other:?}"),
-            })
-        };
-        let four = Some(PeerKind::Node(NodeId(4)));
-        assert_eq!(got(None, None), Ok(None));
-        assert_eq!(got(Some(4), None), Ok(Some(4)));
-        assert_eq!(got(None, four), Ok(Some(4)));
-        assert_eq!(got(Some(4), four), Ok(Some(4)));
-        assert!(got(Some(5), four).is_err() && got(None, Some(PeerKind::Gateway)).is_err());
-        let leave = write_entry(&[MetaCommand::Balance { replicas: 1 }], ServerTs(0));
-        assert!([&leave[..], b"", b"x"].iter().all(|command| join_of(command, None, from).is_err()));
     }
 }

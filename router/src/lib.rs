@@ -17,6 +17,7 @@ mod deferral;
 mod driver;
 mod error;
 mod gateways;
+mod greeting;
 mod handle;
 mod inbound;
 mod leases;

@@ -10,6 +10,7 @@ use throng_runtime::unix_millis;
 use throng_storage::{Opened, RocksState};
 use throng_storage_core::entry::Record;
 use throng_storage_core::groups::RaftGroups;
+use throng_wire::ServerTs;
 
 /// Reads all groups of a node.
 ///
@@ -43,6 +44,11 @@ impl RecoveredRouter {
         found: &Recovered,
     ) -> Result<Self, Fatal> {
         Router::new(config, seed, now, unix_millis(), groups, state, &found.replicas).map(Self)
+    }
+
+    /// Returns when the cluster was founded, if this loop has the metadata.
+    pub fn founded(&self) -> Option<ServerTs> {
+        self.0.founded()
     }
 
     /// Returns [`RaftGroups::suspicions`].

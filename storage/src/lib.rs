@@ -49,7 +49,7 @@ pub use import::Importer;
 pub use load::Loader;
 pub use lock::DataLock;
 pub use log::{Log, LogConfig, LogDriver, LogReader, LogScrub, LogWriter};
-pub use open::{OpenOptions, Opened, check, open};
+pub use open::{OpenOptions, Opened, check, open, set_aside};
 pub use report::{Cause, Report, SubmitError, WorkerError};
 pub use space::{Space, SpaceWatch};
 pub use state::{BlockCounts, Pressure, RocksState, Scrub, StateConfig, TableFiles, View};

@@ -96,6 +96,20 @@ impl Opened {
     }
 }
 
+/// Moves the log and the state of a stopped node into the new folder `to`, and lets the next [`open`] format the directory
+/// again. `to` is then a data directory of its own.
+///
+/// # Errors
+/// A file cannot be written or renamed.
+pub fn set_aside(dir: &Path, to: &Path) -> Result<(), OpenError> {
+    throng_runtime::create_private_dir(to).doing("create", to)?;
+    fs::copy(dir.join(FORMAT), to.join(FORMAT)).doing("copy the format file to", to)?;
+    rename_synced(&dir.join(FORMAT), &dir.join(FORMATTING)).doing("discard", dir)?;
+    [LOG_DIR, STATE_DIR]
+        .iter()
+        .try_for_each(|part| rename_synced(&dir.join(part), &to.join(part)).doing("move data to", to))
+}
+
 /// Locks, checks and recovers a data directory, or formats an empty one. It converts an older data format.
 ///
 /// # Errors

@@ -122,8 +122,9 @@ proptest! {
             shards: 8,
             epoch: Epoch(1),
             node_name: String::new(),
+            founded: None,
             address: None,
-first_shard: throng_wire::ShardId(0),
+            first_shard: throng_wire::ShardId(0),
         });
         let frame = payload(0x80, &[fields_of(&hello), unknown].concat());
         prop_assert_eq!(PeerFrame::decode(&frame[..]), Ok(Some(hello)));

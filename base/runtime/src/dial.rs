@@ -18,13 +18,15 @@ use throng_wire::peer::{PeerFrame, PeerHello, PeerRefused, PeerRole};
 
 use crate::limits::{DIAL_BACKOFF_MIN, DIAL_REFUSED_PAUSE};
 use crate::tls::{Expected, PeerTls};
-use crate::{ConnectOptions, Event, FrameLink, LinkError, LinkLimits, Poller, Route, connect};
+use crate::{ConnectOptions, Event, Founding, FrameLink, LinkError, LinkLimits, Poller, Route, connect};
 
 /// The settings that all links of one loop share.
 #[derive(Clone, Debug)]
 pub struct DialConfig {
     /// Our hello. An expected node must answer with the same cluster, number of shards and epoch.
     pub hello: PeerHello,
+    /// Completes the hello. An expected node must not name another one.
+    pub founding: Founding,
     /// Our credentials. Without them, links are not encrypted.
     pub tls: Option<PeerTls>,
     /// Sizes and times.
@@ -286,7 +288,8 @@ impl DialledLink {
             connect(self.address.ok_or(io::ErrorKind::AddrNotAvailable)?, ConnectOptions::default())?;
         let session = self.config.tls.as_ref().map(|tls| tls.dial(self.expected)).transpose();
         let mut link = FrameLink::new(stream, session.map_err(io::Error::other)?, self.config.limits.link);
-        let hello = PeerFrame::Hello(self.config.hello.clone());
+        let hello =
+            PeerFrame::Hello(PeerHello { founded: self.config.founding.get(), ..self.config.hello.clone() });
         link.queue(|out| hello.encode(out)).expect("a new link has room");
         self.link = Some(link);
         self.state = State::Greeting { deadline: now + self.config.limits.hello_timeout };
@@ -351,6 +354,7 @@ impl DialledLink {
                 theirs.role == PeerRole::Node(node)
                     && (theirs.cluster, theirs.shards, theirs.epoch)
                         == (ours.cluster, ours.shards, ours.epoch)
+                    && self.config.founding.accepts(theirs.founded)
             }
             Expected::FirstContact => matches!(theirs.role, PeerRole::Node(_)),
         };
@@ -476,6 +480,7 @@ mod tests {
             cluster: [1; 16],
             shards: 8,
             epoch: Epoch(1),
+            founded: None,
             node_name: String::new(),
             address: None,
             first_shard: throng_wire::ShardId(0),
@@ -493,8 +498,13 @@ mod tests {
         fn new(expected: Expected, redial: Redial) -> Self {
             let listener = TcpListener::bind("127.0.0.1:0").expect("bound");
             let route = Route::new(vec![listener.local_addr().expect("bound").into()]);
-            let config =
-                DialConfig { hello: hello(1), tls: None, limits: DialLimits { redial, ..LIMITS }, seed: 1 };
+            let config = DialConfig {
+                hello: hello(1),
+                founding: Founding::of_node(),
+                tls: None,
+                limits: DialLimits { redial, ..LIMITS },
+                seed: 1,
+            };
             let mut link = DialledLink::new(config, expected, route, 0, NOW);
             let poller = Poller::new().expect("epoll");
             link.handle_timeout(NOW, &poller);

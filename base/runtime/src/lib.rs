@@ -22,6 +22,7 @@ mod clock;
 mod dial;
 mod folder;
 pub mod follow;
+mod founding;
 pub mod latency;
 pub mod limits;
 mod link;
@@ -43,6 +44,7 @@ pub use address::{NotAnAddress, PeerAddress};
 pub use clock::Clock;
 pub use dial::{DialConfig, DialError, DialLimits, DialledLink, LinkEvent, Redial};
 pub use folder::create_private_dir;
+pub use founding::Founding;
 pub use link::{FrameLink, LinkError, LinkLimits, link_bytes};
 pub use poller::{Event, Interest, Poller, Wishes};
 pub use process::{

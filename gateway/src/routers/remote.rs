@@ -41,6 +41,7 @@ impl RemoteLinks {
             cluster: config.cluster,
             shards: config.shards,
             epoch: config.epoch,
+            founded: None,
             node_name: config.name,
             address: None,
             first_shard: throng_wire::ShardId(0),
@@ -50,7 +51,13 @@ impl RemoteLinks {
             links: BTreeMap::new(),
             lists: BTreeMap::new(),
             inputs: Vec::new(),
-            config: DialConfig { hello, tls: config.tls, limits: LINK_LIMITS, seed },
+            config: DialConfig {
+                hello,
+                founding: config.founding,
+                tls: config.tls,
+                limits: LINK_LIMITS,
+                seed,
+            },
             events: Vec::new(),
             drained: true,
         };

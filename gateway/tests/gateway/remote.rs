@@ -73,6 +73,7 @@ impl Node {
             cluster: CLUSTER,
             shards: SHARDS,
             epoch: Epoch(1),
+            founding: throng_runtime::Founding::learned(),
             name: "test".to_owned(),
             tls: None,
         })

@@ -108,14 +108,15 @@ fn a_grown_node_that_starts_first_waits_because_its_database_knows_the_cluster()
 }
 
 #[test]
-fn the_other_nodes_do_not_merge_with_a_cluster_that_an_emptied_node_has_founded() {
+fn an_emptied_node_gives_up_the_cluster_that_it_has_founded_when_the_others_return() {
     let site = Site::new();
     let start = grow_and_lose_the_first(&site, false);
     let one = site.start(start(1));
-    let [two, _three] = [2, 3].map(|node| site.start(start(node)));
-    wait("it refuses them", || site.log(1).contains("node 2 is not a member").then_some(()));
-    site.empty(1, one);
-    assert_healed(&site.start(start(1)), two);
+    one.send("carol", "dave", "to the second cluster");
+    let [two, three] = [2, 3].map(|node| site.start(start(node)));
+    assert!(two.history("bob", "alice").contains(BEFORE));
+    assert_healed(&two, three);
+    assert!(site.log(1).contains("superseded"), "{}", site.log(1));
 }
 
 #[test]

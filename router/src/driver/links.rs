@@ -89,6 +89,7 @@ impl Driver {
                 }
                 Arrived::Gateway(..) | Arrived::GatewayDown(..) => {}
                 Arrived::OtherEpoch(node) => self.stop = Some(Err(RouterError::Restored(node))),
+                Arrived::OlderFounding(node) => self.stop = Some(Err(RouterError::Superseded(node))),
                 Arrived::Join(key, ticket, command) => {
                     self.ask_meta(now, &command, Caller::Joining(key, ticket));
                 }
@@ -141,6 +142,7 @@ impl Driver {
         let others: BTreeMap<NodeId, SocketAddr> =
             nodes.into_iter().filter(|(node, _)| *node != self.node).collect();
         let last = self.router.last_node();
+        self.inbound.founding.set(self.router.founded());
         self.inbound.set_members(others.keys().copied().chain([self.node]), last, &mut self.arrived);
         for node in self.peers.set_nodes(now, &others, last) {
             self.router.handle_peer_down(now, node);

@@ -18,7 +18,8 @@ use throng_router_core::{
 };
 use throng_runtime::tls::PeerTls;
 use throng_runtime::{
-    Clock, DialConfig, Event, Interest, PeerAddress, Poller, Waker, confirmed_unix_millis, unix_millis,
+    Clock, DialConfig, Event, Founding, Interest, PeerAddress, Poller, Waker, confirmed_unix_millis,
+    unix_millis,
 };
 use throng_storage::{RocksState, SubmitError};
 use throng_storage_core::entry::{Mark, Record};
@@ -56,6 +57,8 @@ pub struct DriverConfig {
     pub shards: u32,
     /// History epoch.
     pub epoch: Epoch,
+    /// When the cluster was founded. The first loop sets it from the metadata.
+    pub founding: Founding,
     /// Whether the node was formatted as a founder, and has not had an entry since.
     pub is_blank: bool,
     /// The address on which the node accepts other nodes and gateways.
@@ -169,6 +172,7 @@ impl Driver {
             cluster: config.cluster,
             shards: config.shards,
             epoch: config.epoch,
+            founded: None,
             node_name: format!("node {}", config.node),
             address: None,
             first_shard: ShardId(loops.shards_of(id).start),
@@ -180,10 +184,23 @@ impl Driver {
         if let Some(listener) = &config.listener {
             poller.register(listener, TOKEN_LISTENER, Interest::Read)?;
         }
-        let mut inbound = Inbound::new(config.listener, loops, hello.clone(), config.tls.clone(), members);
+        let mut inbound = Inbound::new(
+            config.listener,
+            loops,
+            hello.clone(),
+            config.founding.clone(),
+            config.tls.clone(),
+            members,
+        );
         inbound.is_blank = config.is_blank;
         hello.address = router.complete_peer_address(config.address);
-        let dial = DialConfig { hello, tls: config.tls, limits: DIAL_LIMITS, seed: config.seed };
+        let dial = DialConfig {
+            hello,
+            founding: config.founding,
+            tls: config.tls,
+            limits: DIAL_LIMITS,
+            seed: config.seed,
+        };
         let peers = Peers::new(dial, config.peers, config.seeds, clock.now());
         let pages = PageMeter::new(clock, latencies);
         if let Some(pages) = &pages {

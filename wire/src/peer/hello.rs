@@ -5,7 +5,7 @@ use core::net::SocketAddr;
 use super::proto;
 use crate::code::Code;
 use crate::error::DecodeError;
-use crate::ids::{Epoch, NodeId, ShardId};
+use crate::ids::{Epoch, NodeId, ServerTs, ShardId};
 use crate::limits::TEXT_MAX;
 use crate::link::GatewayId;
 
@@ -50,8 +50,8 @@ pub enum PeerRole {
     Unknown,
 }
 
-/// First frame in both directions. The link is refused if there is no common version, or if cluster, shard count or
-/// epoch differ.
+/// First frame in both directions. The link is refused if there is no common version, or if cluster, shard count,
+/// epoch or founding differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PeerHello {
     /// Versions of the peer protocol that the sender supports.
@@ -64,6 +64,8 @@ pub struct PeerHello {
     pub shards: u32,
     /// The history epoch, drawn again by a restore from a backup; 0 from a gateway that does not know it yet.
     pub epoch: Epoch,
+    /// When the cluster was founded, if the sender knows it.
+    pub founded: Option<ServerTs>,
     /// The node's name for logs.
     pub node_name: String,
     /// The address on which a node accepts links; `None` from gateways. An unspecified IP address means the source
@@ -103,6 +105,7 @@ impl From<&PeerHello> for proto::Hello {
             cluster: proto::Id::from(hello.cluster),
             shards: hello.shards,
             epoch: hello.epoch.0,
+            founded: hello.founded.map(|ts| ts.0),
             node_name: text(&hello.node_name),
             address: hello.address.map(|address| address.to_string()).unwrap_or_default(),
             first_shard: hello.first_shard.0,
@@ -124,6 +127,7 @@ impl TryFrom<proto::Hello> for PeerHello {
             cluster: hello.cluster.into(),
             shards: hello.shards,
             epoch: Epoch(proto::number(hello.epoch, "epoch")?),
+            founded: hello.founded.map(ServerTs),
             node_name: checked(hello.node_name, "node_name")?,
             address: match hello.address.as_str() {
                 "" => None,

@@ -520,6 +520,7 @@ fn hello() -> impl Strategy<Value = PeerHello> {
             epoch,
             node_name,
             address,
+            founded: address.map(|address| ServerTs(address.port().into())),
             first_shard: ShardId(shards / 2),
         },
     )

@@ -294,6 +294,7 @@ impl Plan<'_> {
             cluster: self.cluster.id,
             shards: self.cluster.shards,
             epoch: self.cluster.epoch,
+            founding: self.cluster.founding.clone(),
             name: format!("node {} {name}", self.config.node),
             tls: self.remote.tls.clone(),
         };

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
@@ -16,7 +17,7 @@ use throng_router_core::loops::{LoopId, Loops};
 use throng_router_core::meta::{JoinId, Registration, Versions};
 use throng_router_core::{Fatal, Pressure, Recovered, RouterConfig, history};
 use throng_runtime::tls::PeerTls;
-use throng_runtime::{Clock, PeerAddress, raise_nofile_limit};
+use throng_runtime::{Clock, Founding, PeerAddress, raise_nofile_limit, unix_millis};
 use throng_storage::{
     FORMAT_VERSION, Format, LogReader, OpenError, OpenOptions, Opened, RocksState, SpaceWatch,
     needs_conversion, read_format,
@@ -51,6 +52,9 @@ const WATCH_LOG_EVERY: Duration = Duration::from_secs(1);
 /// How long a stopping node waits for other nodes to take over its leaderships.
 const RETIRE_MAX: Duration = Duration::from_secs(2);
 
+/// The folder in the data directory for the data of clusters that this node has founded by mistake.
+const SUPERSEDED: &str = "superseded";
+
 type LoopThread = JoinHandle<Result<(), RouterError>>;
 
 /// The running roles.
@@ -61,7 +65,7 @@ pub(crate) struct RouterRole {
     maintenance: Maintenance,
     /// Runs scheduled scrubs.
     _scrubs: Schedule,
-    _search: Option<throng_search::Service>,
+    search: Option<throng_search::Service>,
     push: Option<PushRole>,
     threads: Vec<LoopThread>,
     /// Reports the size of the log.
@@ -70,6 +74,9 @@ pub(crate) struct RouterRole {
     log_seen: Instant,
     purger: Purger,
     _space: SpaceWatch,
+    data_dir: PathBuf,
+    /// Whether the loops have ended with [`RouterError::Superseded`].
+    is_superseded: bool,
 }
 
 impl RouterRole {
@@ -102,6 +109,7 @@ impl RouterRole {
             id: opened.format.cluster,
             shards: opened.format.shards,
             epoch: opened.format.epoch,
+            founding: Founding::of_node(),
         };
         let me = introduce(config, drawn.unwrap_or_else(|| JoinId::of_founder(facts.id, config.node)));
         let log = opened.log.reader();
@@ -137,13 +145,15 @@ impl RouterRole {
             peer_address,
             maintenance,
             _scrubs: scrubs,
-            _search: index,
+            search: index,
             push,
             threads,
             log,
             log_seen: Instant::now(),
             purger: Purger::new(&config.data_dir, config.purge_every),
             _space: space,
+            data_dir: config.data_dir.clone(),
+            is_superseded: false,
         })
     }
 
@@ -176,6 +186,10 @@ impl RouterRole {
         let Some(place) = self.threads.iter().position(JoinHandle::is_finished) else { return Ok(()) };
         match self.threads.remove(place).join() {
             Ok(Err(reason @ RouterError::Restored(_))) => Err(Failure::Restart(reason.to_string())),
+            Ok(Err(reason @ RouterError::Superseded(_))) => {
+                self.is_superseded = true;
+                Err(Failure::Restart(reason.to_string()))
+            }
             Ok(Err(reason)) => Err(Failure::Runtime(reason.to_string())),
             Ok(Ok(())) => Err(Failure::Runtime("the router thread stopped unexpectedly".into())),
             Err(_) => Err(Failure::Runtime("the router thread panicked".into())),
@@ -213,7 +227,26 @@ impl RouterRole {
         if let Some(push) = self.push {
             push.stop();
         }
+        drop(self.search);
+        if self.is_superseded
+            && let Err(failure) = set_aside(&self.data_dir)
+        {
+            tracing::error!(%failure, "cannot give up the data of the second cluster");
+        }
     }
+}
+
+/// Empties the data directory of a node that has founded its cluster a second time. Clients may have sent to that cluster, so
+/// its data is kept.
+fn set_aside(dir: &Path) -> Result<(), Failure> {
+    let index = dir.join(search::FOLDER);
+    if index.exists() {
+        std::fs::remove_dir_all(&index).map_err(|e| Failure::runtime(index.display(), e))?;
+    }
+    let to = dir.join(SUPERSEDED).join(unix_millis().to_string());
+    throng_storage::set_aside(dir, &to).map_err(refused)?;
+    tracing::warn!("what this node has stored since it lost its disk is now in {}", to.display());
+    Ok(())
 }
 
 /// Reports a full disk to the loops and to the search index.
@@ -376,8 +409,15 @@ fn open_options(
         options.founders = config.peers.keys().copied().collect();
     }
     options.foreign.extend(
-        [JOIN_FILE, MEDIA_RECORD, search::FOLDER, throng_acme::FOLDER, throng_database::Claim::FILE]
-            .map(String::from),
+        [
+            JOIN_FILE,
+            SUPERSEDED,
+            MEDIA_RECORD,
+            search::FOLDER,
+            throng_acme::FOLDER,
+            throng_database::Claim::FILE,
+        ]
+        .map(String::from),
     );
     options.foreign.extend(CLOCK_FILES.map(String::from));
     options.foreign.push(throng_observability::HISTORY_DIR.to_owned());
@@ -423,6 +463,8 @@ impl Plan {
         let listener = bind(listen)?;
         let address = listener.local_addr().map_err(|e| not_listening(listen, e))?;
         let routers = self.recover(&opened, found, clock)?;
+        // Before the gateways dial.
+        self.facts.founding.set(routers.iter().find_map(RecoveredRouter::founded));
         let suspicions = routers.iter().flat_map(RecoveredRouter::suspicions).cloned().collect();
         let is_blank = is_blank_founder(&opened.format, found);
         let workers = Workers::start(opened, &self.handle, suspicions, self.search.clone())?;
@@ -434,6 +476,7 @@ impl Plan {
                 cluster: self.facts.id,
                 shards: self.facts.shards,
                 epoch: self.facts.epoch,
+                founding: self.facts.founding.clone(),
                 is_blank,
                 address,
                 listener: listener.take(),

@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use throng_runtime::tls::{Expected, PeerTls};
 use throng_runtime::{
-    Clock, DialConfig, DialError, DialLimits, DialledLink, LinkError, LinkEvent, LinkLimits, PeerAddress,
-    Poller, Redial, Route,
+    Clock, DialConfig, DialError, DialLimits, DialledLink, Founding, LinkError, LinkEvent, LinkLimits,
+    PeerAddress, Poller, Redial, Route,
 };
 use throng_wire::peer::{PeerHello, PeerRole, PeerVersions};
 use throng_wire::{Epoch, NodeId};
@@ -80,11 +80,13 @@ impl Contact {
             cluster: [0; 16],
             shards: 0,
             epoch: Epoch(0),
+            founded: None,
             node_name: name.into(),
             address: None,
             first_shard: throng_wire::ShardId(0),
         };
-        let config = DialConfig { hello, tls: tls.cloned(), limits: LIMITS, seed: 0 };
+        let config =
+            DialConfig { hello, founding: Founding::learned(), tls: tls.cloned(), limits: LIMITS, seed: 0 };
         let clock = Clock::new();
         let route = Route::new(vec![address.into()]);
         let link = DialledLink::new(config, Expected::FirstContact, route, 0, clock.now());
@@ -98,7 +100,10 @@ impl Contact {
             if let LinkEvent::Up(PeerHello { role: PeerRole::Node(node), cluster, shards, epoch, .. }) =
                 self.next_event()?
             {
-                return Ok((node, ClusterFacts { id: cluster, shards, epoch }));
+                return Ok((
+                    node,
+                    ClusterFacts { id: cluster, shards, epoch, founding: Founding::learned() },
+                ));
             }
         }
     }

@@ -20,7 +20,7 @@ use throng_base::Instant;
 use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::groups::{ConfStep, ProposalId};
 use throng_storage_core::state::StateRead;
-use throng_wire::ids::{NodeId, ShardId};
+use throng_wire::ids::{NodeId, ServerTs, ShardId};
 use throng_wire::link::ToGateway;
 use throng_wire::peer::RouterMessage;
 
@@ -120,6 +120,11 @@ impl<S: StateRead> Router<S> {
     /// The highest number ever assigned to a node; 0 before the cluster is founded.
     pub fn last_node(&self) -> NodeId {
         self.machines.meta().map_or(NodeId(0), Meta::last_node)
+    }
+
+    /// See [`Meta::founded`].
+    pub fn founded(&self) -> Option<ServerTs> {
+        self.machines.meta().and_then(Meta::founded)
     }
 
     /// Whether this node's registry is being kept up to date, because it has a leader or the only vote. Only the first

@@ -64,6 +64,8 @@ pub(crate) struct Hello {
     pub(crate) address: String,
     #[prost(uint32, tag = "10")]
     pub(crate) first_shard: u32,
+    #[prost(uint64, optional, tag = "11")]
+    pub(crate) founded: Option<u64>,
 }
 
 #[derive(Clone, Copy, PartialEq, prost::Oneof)]

@@ -93,6 +93,7 @@ impl PushRelay {
             cluster: cluster.id,
             shards: cluster.shards,
             epoch: cluster.epoch,
+            founding: cluster.founding.clone(),
             name: format!("node {} push", config.node),
             tls: remote.tls.clone(),
         });
