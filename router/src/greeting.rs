@@ -127,7 +127,7 @@ pub(crate) mod tests {
     }
 
     #[test]
-    fn only_a_young_cluster_gives_way_and_only_to_an_older_one() {
+    fn only_a_young_cluster_yields_and_only_to_an_older_one() {
         let founded =
             |node, ms| PeerHello { founded: Some(ServerTs(ms)), ..hello(PeerRole::Node(NodeId(node))) };
         let [older, newer] = [founded(1, 1_000), founded(2, 2_000)];

@@ -64,7 +64,7 @@ pub const REFUSALS_LOGGED_MAX: usize = 64;
 /// Time for a new connection to identify itself.
 pub const HELLO_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// How long after its founding a cluster gives way to an older one with the same id. Later it is taken for a fresh start
+/// How long after its founding a cluster yields to an older one with the same id. Later it is taken for a fresh start
 /// that the operator wanted, which a forgotten node must not end.
 pub(crate) const FOUNDING_REVOCABLE: Duration = Duration::from_secs(3600);
 

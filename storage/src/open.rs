@@ -97,7 +97,7 @@ impl Opened {
 }
 
 /// Moves the log and the state of a stopped node into the new folder `to`, and lets the next [`open`] format the directory
-/// again. `to` is then a data directory of its own.
+/// again. `to` is then a separate data directory.
 ///
 /// # Errors
 /// A file cannot be written or renamed.

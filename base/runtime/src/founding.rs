@@ -15,7 +15,7 @@ const UNKNOWN: u64 = u64::MAX;
 #[derive(Clone, Debug)]
 pub struct Founding {
     unix_ms: Arc<AtomicU64>,
-    /// Whether the process has no metadata of its own.
+    /// Whether the process has no router, and so no metadata.
     is_learned: bool,
 }
 
