@@ -4,7 +4,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use throng_client::{Client, ClientEvent, ClientOptions, Notices, Roots};
-use throng_runtime::errln;
+use throng_runtime::{PeerAddress, errln};
 use throng_tokens::ISSUER;
 use throng_wire::UserId;
 
@@ -67,9 +67,10 @@ pub(crate) async fn connect(args: &ConnectArgs, subject: &str, purpose: Use) -> 
     options.saved = device.as_ref().and_then(Device::saved);
     options.gateways = gateways::load(&args.data_dir);
     let stored = options.gateways.clone();
-    let client = Client::connect(options.clone())
-        .await
-        .map_err(|e| Failure::runtime(format!("cannot connect to {endpoint}"), chain(&e)))?;
+    let client = Client::connect(options.clone()).await.map_err(|e| {
+        let advice = tls_advice(args.transport, &args.server);
+        Failure::runtime(format!("cannot connect to {endpoint}{advice}"), chain(&e))
+    })?;
     gateways::keep(&args.data_dir, stored, client.route());
     if let Some(device) = &mut device {
         // The keys are read again each time, because they may have been rotated.
@@ -108,13 +109,30 @@ pub(crate) fn options(endpoint: &str, token: &str, keys: &Path) -> ClientOptions
     options
 }
 
-/// Returns the URL of a server given as host and port or as a URL.
-pub(crate) fn endpoint(transport: Transport, server: &str) -> String {
-    match transport {
+/// Returns the URL of a server given as host and port or as a URL. A token leaves this machine only under TLS, unless
+/// the caller has asked for plaintext.
+pub(crate) fn endpoint(transport: Option<Transport>, server: &str) -> String {
+    match transport.unwrap_or(if is_local(server) { Transport::Ws } else { Transport::Wss }) {
         _ if server.contains("://") => server.to_owned(),
         Transport::Ws => format!("ws://{server}"),
         Transport::Wss => format!("wss://{server}"),
         Transport::Quic => format!("quic://{server}"),
+    }
+}
+
+/// Returns what to add to a failure if [`endpoint`] has chosen TLS by itself, and otherwise nothing.
+pub(crate) fn tls_advice(transport: Option<Transport>, server: &str) -> String {
+    match transport.is_none() && !server.contains("://") && !is_local(server) {
+        true => format!(" (with TLS; --server ws://{server} would send the token unencrypted)"),
+        false => String::new(),
+    }
+}
+
+/// Whether a host, with or without a port, is this machine. A node that listens on all addresses prints the unspecified one.
+fn is_local(server: &str) -> bool {
+    match server.parse::<PeerAddress>().or_else(|_| format!("{server}:1").parse()) {
+        Ok(PeerAddress::Ip(address)) if address.ip().is_unspecified() => true,
+        address => address.is_ok_and(|address| address.is_loopback()),
     }
 }
 
@@ -140,7 +158,26 @@ mod tests {
             ("wss://a.example", "wss://a.example"),
             ("quic://a.example:4400", "quic://a.example:4400"),
         ] {
-            assert_eq!(endpoint(Transport::Ws, server), url);
+            assert_eq!(endpoint(Some(Transport::Ws), server), url);
+        }
+    }
+
+    #[test]
+    fn only_this_machine_is_reached_without_tls_by_default() {
+        for server in ["127.0.0.11:4400", "[::1]:4400", "localhost:4400", "localhost", "0.0.0.0:4400"] {
+            assert_eq!(endpoint(None, server), format!("ws://{server}"));
+            assert_eq!(tls_advice(None, server), "");
+        }
+        for server in [
+            "a.example:4400",
+            "a.example",
+            "10.0.0.1:4400",
+            "[fd00::1]:4400",
+            "localhost.a.example:1",
+            "localhost:1@a.example",
+        ] {
+            assert_eq!(endpoint(None, server), format!("wss://{server}"));
+            assert!(tls_advice(None, server).contains(&format!("--server ws://{server}")));
         }
     }
 }

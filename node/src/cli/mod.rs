@@ -402,7 +402,7 @@ pub(crate) struct ExportArgs {
     /// A service token. By default, one is issued with the key in the data directory.
     #[arg(long, env = "THRONG_SERVICE_TOKEN", hide_env_values = true)]
     pub(crate) token: Option<String>,
-    /// Host and port of a gateway, or an http(s) URL.
+    /// Host and port of a gateway, which is reached with TLS unless it is on loopback, or an http(s) URL.
     #[arg(long, value_name = "HOST:PORT", default_value = "127.0.0.1:4400")]
     pub(crate) server: String,
     /// Data directory of the node or cluster, with its token key and development certificate.
@@ -437,9 +437,9 @@ pub(crate) struct ConnectArgs {
     /// Host and port of a gateway, or a URL, which overrides `--transport`. With http(s), discovery finds a gateway.
     #[arg(long, value_name = "HOST:PORT", default_value = "127.0.0.1:4400")]
     pub(crate) server: String,
-    /// Transport protocol.
-    #[arg(long, value_enum, default_value_t = Transport::Ws)]
-    pub(crate) transport: Transport,
+    /// Transport protocol. Defaults to ws for loopback, and to wss for all other hosts.
+    #[arg(long, value_enum)]
+    pub(crate) transport: Option<Transport>,
     /// Data directory of the node or cluster, with its token key and development certificate.
     #[arg(long, value_name = "DIR", default_value = "throng-data")]
     pub(crate) data_dir: PathBuf,

@@ -117,7 +117,7 @@ async fn client(
     let address = if transport == Transport::Quic { ready.quic } else { ready.websocket };
     let address = address.ok_or_else(|| Failure::Runtime("the node has no gateway".into()))?;
     let token = token::mint(keys, user, token::random_device()?, 60)?;
-    let endpoint = connect::endpoint(transport, &address.to_string());
+    let endpoint = connect::endpoint(Some(transport), &address.to_string());
     Client::connect(connect::options(&endpoint, &token, keys))
         .await
         .map_err(|e| Failure::runtime(format!("cannot connect to {endpoint}"), chain(&e)))

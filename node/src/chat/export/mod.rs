@@ -25,9 +25,9 @@ use self::channel::Planned;
 use self::lines::Lines;
 use self::progress::Progress;
 use self::server::Server;
-use super::connect::{block_on, endpoint, options};
+use super::connect::{block_on, endpoint, options, tls_advice};
 use super::token::minter;
-use crate::cli::{ExportArgs, Transport};
+use crate::cli::ExportArgs;
 use crate::error::Failure;
 
 /// Channels that are exported at the same time.
@@ -70,7 +70,7 @@ pub(crate) fn run(args: &ExportArgs) -> Result<(), Failure> {
             TOKEN_TTL_S,
         ),
     };
-    let options = options(&endpoint(Transport::Ws, &args.server), &token, &keys);
+    let options = options(&endpoint(None, &args.server), &token, &keys);
     let failed = |error| Failure::Runtime(format!("cannot export to {}: {error:#}", args.dir.display()));
     block_on(async { export(args, &options).await.map_err(failed) })
 }
@@ -81,7 +81,7 @@ async fn export(args: &ExportArgs, options: &ClientOptions) -> Result<()> {
     let Page { tenant, epoch, .. } = server
         .get_once("/v1/service/channels")
         .await
-        .with_context(|| format!("{} (the client port of a node)", args.server))?;
+        .with_context(|| format!("the client port {}{}", args.server, tls_advice(None, &args.server)))?;
     if let Some(id) = args.channel {
         let found = server.get::<Value>(&format!("/v1/channels/{id}")).await;
         found.with_context(|| format!("cannot read the channel in tenant {tenant}"))?;
