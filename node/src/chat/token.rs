@@ -17,13 +17,20 @@ use crate::stored_clock::Stored;
 /// Prints a token and nothing else on standard output.
 ///
 /// # Errors
-/// [`Failure::Runtime`] if there is no key in the data directory.
+/// [`Failure::Config`] for a service without a tenant, [`Failure::Runtime`] if there is no key in the data directory.
 pub(crate) fn run(args: &TokenArgs) -> Result<(), Failure> {
+    if args.service.is_some() && args.tenant.is_none() {
+        return Err(Failure::Config(
+            "--service needs --tenant: choose a number from 1 for the users of your backend, or 0 to let it read \
+             the chats of all accounts"
+                .into(),
+        ));
+    }
     let device = match args.device {
         Some(device) => device,
         None => random_device()?,
     };
-    let minter = minter(&args.data_dir.join("keys"))?.for_tenant(Tenant(args.tenant));
+    let minter = minter(&args.data_dir.join("keys"))?.for_tenant(Tenant(args.tenant.unwrap_or(0)));
     let longest = throng_tokens::SERVICE_LIFE_MAX.as_secs();
     let token = match (&args.service, args.ttl) {
         (Some(_), Some(ttl)) if ttl > longest as i64 => {

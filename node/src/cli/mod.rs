@@ -376,9 +376,10 @@ pub(crate) struct TokenArgs {
     /// Device id (16 hexadecimal digits). Random by default.
     #[arg(long)]
     pub(crate) device: Option<DeviceId>,
-    /// Tenant of the user. Users of different tenants cannot reach each other.
-    #[arg(long, value_name = "N", default_value_t = 0)]
-    pub(crate) tenant: u32,
+    /// The tenant. Users of different tenants cannot reach each other. A service needs one, and a user is in 0 by default,
+    /// like the accounts.
+    #[arg(long, value_name = "N")]
+    pub(crate) tenant: Option<u32>,
     /// Seconds until the token expires: by default a day, and ten years for a service. A negative value issues an
     /// expired token, for testing clients.
     #[arg(long, allow_negative_numbers = true)]

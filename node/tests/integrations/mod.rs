@@ -227,7 +227,11 @@ fn a_service_acts_only_in_its_tenant_and_leaves_a_record() {
     let claims: Value = serde_json::from_slice(&claims).expect("JSON");
     let account = json!({"subject": claims["sub"], "device": claims["dev"]});
     assert_eq!(
-        minted(&node.websocket(), &data, &["--service=a"]).status("POST", "/v1/service/tokens", account),
+        minted(&node.websocket(), &data, &["--service=a", "--tenant=0"]).status(
+            "POST",
+            "/v1/service/tokens",
+            account
+        ),
         403
     );
     // Neither kind of token can be made into the other.
@@ -241,4 +245,15 @@ fn a_service_acts_only_in_its_tenant_and_leaves_a_record() {
         fs::read_to_string(data.join("audit-service.log")).ok().filter(|it| it.contains(text(&token["user"])))
     });
     assert!(log.contains(&format!("POST {messages}")) && !log.contains("hello"), "{log}");
+}
+
+#[test]
+fn a_service_token_is_issued_only_for_a_named_tenant() {
+    let dir = tempfile::tempdir().expect("a directory");
+    throng_tokens::load_or_make_key(&dir.path().join("keys")).expect("a key");
+    let issue = |flags: &[&str]| throng(&[&["token", "--data-dir", path(dir.path())], flags].concat());
+    let said = issue(&["--service=shop"]);
+    assert_eq!((said.code, said.stdout.as_str()), (Some(2), ""));
+    assert!(said.stderr.contains("needs --tenant"), "{}", said.stderr);
+    assert!(issue(&["--service=shop", "--tenant=0"]).stdout.starts_with("ths_"));
 }

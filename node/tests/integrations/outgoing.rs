@@ -194,7 +194,7 @@ fn webhooks_and_search_continue_after_a_restore() {
     let backup = old.path().join("backup");
     let data = new.path().join("data");
     let (node, mut alice) = start(old.path(), &allowing(&[&receiver.url]));
-    let mut shop = minted(&node.websocket(), &old.path().join("data"), &["--service=shop"]);
+    let mut shop = minted(&node.websocket(), &old.path().join("data"), &["--service=shop", "--tenant=0"]);
     shop.must("PUT", "/v1/webhooks/all", webhook(&receiver.url, None));
     let group = alice.open_group();
     let secret = old.path().join("secret");
@@ -229,7 +229,7 @@ fn a_webhook_stops_with_the_key_that_has_signed_its_token() {
     let receiver = Receiver::start(|_| false);
     let data = dir.path().join("data");
     let (node, _) = start(dir.path(), &allowing(&[&receiver.url]));
-    minted(&node.websocket(), &data, &["--service=thief"]).must(
+    minted(&node.websocket(), &data, &["--service=thief", "--tenant=0"]).must(
         "PUT",
         "/v1/webhooks/all",
         webhook(&receiver.url, None),
@@ -240,7 +240,7 @@ fn a_webhook_stops_with_the_key_that_has_signed_its_token() {
 
     let (node, mut alice) = start(dir.path(), &allowing(&[&receiver.url]));
     alice.open_group();
-    await_error(&mut minted(&node.websocket(), &data, &["--service=thief"]), "revoked");
+    await_error(&mut minted(&node.websocket(), &data, &["--service=thief", "--tenant=0"]), "revoked");
     assert_eq!(receiver.events(), [Value::Null; 0]);
 }
 

@@ -278,7 +278,7 @@ fn tail_fails_when_its_token_is_revoked() {
 fn an_account_does_not_see_the_customers_of_a_backend_in_its_tenant() {
     let dir = tempfile::tempdir().expect("a directory");
     let (node, mut alice) = start(dir.path(), "");
-    let mut backend = minted(&node.websocket(), &dir.path().join("data"), &["--service=shop"]);
+    let mut backend = minted(&node.websocket(), &dir.path().join("data"), &["--service=shop", "--tenant=0"]);
     backend.must("PUT", "/v1/service/users/sub:17", json!({"display_name": "Bea"}));
     let group = alice.must("POST", "/v1/channels", json!({"class": "group", "members": ["sub:17"]}));
     let members = format!("/v1/channels/{}/members?profiles=true", text(&group["id"]));

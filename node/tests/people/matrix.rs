@@ -69,8 +69,8 @@ fn only_the_right_role_gets_through_to_each_route() {
         &node.websocket(),
         text(&key.must("POST", "/v1/bots/token", Value::Null)["access_token"]),
     );
-    let [mut service, foreign] =
-        ["--service=shop", "--user=alice"].map(|flag| minted(&node.websocket(), &node.data, &[flag]));
+    let [mut service, foreign] = ["--service=shop", "--user=alice"]
+        .map(|flag| minted(&node.websocket(), &node.data, &[flag, "--tenant=0"]));
     let mut others = [member, demoted, key, session, foreign];
     let mut requests = Vec::new();
     for row in TABLE.replace("PROOF", &format!("\"password\": {PASSWORD:?}")).lines() {

@@ -207,7 +207,7 @@ impl<'a> Scene<'a> {
             scene.answers.tokens.insert(name.into(), person.token);
         }
         assert_eq!(node.operate(&["user", "role", "alice", "admin"]).code, Some(0));
-        let shop = minted(&node.websocket(), &node.data, &["--service=shop"]);
+        let shop = minted(&node.websocket(), &node.data, &["--service=shop", "--tenant=0"]);
         scene.answers.tokens.insert("shop".into(), shop.token);
         scene.set("password", PASSWORD);
         scene.set("receiver", receiver);

@@ -194,7 +194,7 @@ def main(database, seed, count, *names):
         settings.write(real.settings(database, elsewhere))
         settings.flush()
         with Server("--config", settings.name, "--exit-with-parent") as server:
-            command = [throng_binary(), "token", "--service", "shop", "--data-dir", server.data_dir]
+            command = [throng_binary(), "token", "--service", "shop", "--tenant", "0", "--data-dir", server.data_dir]
             token = subprocess.run(command, check=True, capture_output=True, text=True, timeout=PATIENCE).stdout.strip()
             node = Node(server.ready["websocket"], token, elsewhere)
             # This waits for the database and the shards.

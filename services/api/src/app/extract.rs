@@ -263,8 +263,12 @@ impl FromRequestParts<Arc<App>> for Backend {
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
         Verified::from_request_parts(parts, app).await?;
-        let refusal =
-            || Problem::new(Code::FORBIDDEN, "This needs a service token: throng token --service NAME");
+        let refusal = || {
+            Problem::new(
+                Code::FORBIDDEN,
+                "This needs a service token: throng token --service NAME --tenant N",
+            )
+        };
         parts.extensions.get().copied().ok_or_else(refusal)
     }
 }
