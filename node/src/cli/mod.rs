@@ -400,6 +400,9 @@ pub(crate) struct ExportArgs {
     /// The tenant. Accounts are in tenant 0.
     #[arg(long, value_name = "N", default_value_t = 0, conflicts_with = "token")]
     pub(crate) tenant: u32,
+    /// Count the export as complete although the store has lost up to this many files for good.
+    #[arg(long, value_name = "N", default_value_t = 0)]
+    pub(crate) accept_lost_files: u64,
     /// A service token. By default, one is issued with the key in the data directory.
     #[arg(long, env = "THRONG_SERVICE_TOKEN", hide_env_values = true)]
     pub(crate) token: Option<String>,

@@ -49,3 +49,39 @@ fn an_export_equals_the_history_and_continues_after_a_torn_line() {
     assert_eq!(export("--tenant=0").code, Some(0));
     assert!(contents(&out) == complete);
 }
+
+#[test]
+fn an_export_is_incomplete_until_its_lost_files_are_back_or_accepted() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let [data, out, file, aside] = ["data", "out", "menu", "aside"].map(|it| dir.path().join(it));
+    let (node, mut alice) = start(dir.path(), "");
+    let direct = alice.open(&Person::log_in(&node, "bob"));
+    fs::write(&file, "abc").expect("written");
+    let [returning, lost] = [(); 2].map(|()| {
+        assert_eq!(rig::run(node.command("send", "alice", "bob").arg("--file").arg(&file)).code, Some(0));
+        let page = alice.get(&format!("{direct}/events?limit=1"));
+        data.join("media/0").join(id_of(&direct)).join(text(&page["events"][0]["files"][0]["id"]))
+    });
+    fs::rename(&returning, &aside).expect("moved");
+    fs::remove_dir_all(lost).expect("removed");
+    let server = node.websocket();
+    let export = |flags: &[&str]| {
+        let words = ["export", path(&out), "--channel", id_of(&direct), "--data-dir", path(&data)];
+        throng(&[&words[..], &["--server", &server], flags].concat())
+    };
+
+    for flags in [&[][..], &["--accept-lost-files=1"]] {
+        let said = export(flags);
+        assert!(said.code == Some(1) && said.stderr.contains("--accept-lost-files 2"), "{}", said.stderr);
+        assert!(!out.join("COMPLETE").exists());
+    }
+    fs::rename(aside, returning).expect("moved");
+    assert_eq!(export(&["--accept-lost-files=1"]).code, Some(0));
+    let written =
+        fs::read_to_string(out.join(format!("channels/{}/events.jsonl", id_of(&direct)))).expect("there");
+    assert_eq!(
+        ["\"sha256\"", "\"missing\""].map(|field| written.matches(field).count()),
+        [1, 1],
+        "{written}"
+    );
+}

@@ -40,6 +40,15 @@ struct List {
     more: bool,
 }
 
+/// What has become of a file.
+enum Download {
+    Stored,
+    /// Its message was deleted after it had been read.
+    Deleted,
+    /// Its message still names it, but the store does not have it.
+    Lost,
+}
+
 pub(super) async fn export(
     server: &mut Server,
     (dir, epoch): (&Path, u64),
@@ -60,6 +69,8 @@ pub(super) async fn export(
     let (mut lines, last) = Lines::resume::<Numbered>(&events)?;
     let mut after = last.map_or(0, |event| event.seq.min(head));
     progress.pass(after, 0);
+    // After a lost file, the channel is only read on, to count the others. The next run continues in front of that file.
+    let mut is_intact = true;
     while after < head {
         let path =
             format!("/v1/channels/{channel}/events?after={after}&limit={PAGE_EVENTS_MAX}&epoch={epoch}");
@@ -69,17 +80,24 @@ pub(super) async fn export(
         for event in &mut events {
             last = event["seq"].as_u64().filter(|seq| *seq > after).context("an event has a wrong number")?;
             for file in event.get_mut("files").and_then(Value::as_array_mut).into_iter().flatten() {
-                download(server, dir, (channel, Seq(last)), file)
-                    .await
-                    .with_context(|| format!("a file of message {last}"))?;
-                progress.count_file();
+                let downloaded = download(server, dir, (channel, Seq(last)), file).await;
+                match downloaded.with_context(|| format!("a file of message {last}"))? {
+                    Download::Stored => progress.count_file(),
+                    Download::Deleted => {}
+                    Download::Lost => is_intact &= progress.count_lost_file(),
+                }
             }
         }
-        lines.append(&events)?;
+        if is_intact {
+            lines.append(&events)?;
+        }
         progress.pass(last - after, events.len());
         after = last;
     }
-    Ok(spawn_blocking(|| lines.finish()).await??)
+    if is_intact {
+        spawn_blocking(|| lines.finish()).await??;
+    }
+    Ok(())
 }
 
 /// Writes present and former members, with the names of those who have accounts.
@@ -112,11 +130,11 @@ async fn write_members(server: &mut Server, channel: ChannelId, path: &Path) -> 
 
 /// Downloads a file, and adds its path and hash to its description. Its sender has chosen its name, so that is not used.
 async fn download(
-    server: &Server,
+    server: &mut Server,
     dir: &Path,
     (channel, seq): (ChannelId, Seq),
     file: &mut Value,
-) -> Result<()> {
+) -> Result<Download> {
     let id: BlobId = file["id"].as_str().unwrap_or_default().parse()?;
     let name = format!("channels/{channel}/files/{id}");
     let path = dir.join(&name);
@@ -124,15 +142,21 @@ async fn download(
         fs::create_dir_all(path.with_file_name(""))?;
         match server.files.download(channel, seq, id, &path, |_| {}).await {
             Err(FileError::NoSuchFile | FileError::Refused { status: 404, .. }) => {
-                errln!("throng: the server no longer has file {id} of message {seq} in channel {channel}");
                 file["missing"] = true.into();
-                return Ok(());
+                let again = format!("/v1/channels/{channel}/events?after={}&limit=1", seq.0 - 1);
+                let events = server.get::<List>(&again).await?.items;
+                let mut files = events.iter().filter_map(|event| event["files"].as_array()).flatten();
+                if !files.any(|named| named["id"] == file["id"]) {
+                    return Ok(Download::Deleted);
+                }
+                errln!("throng: the store lacks file {id} of message {seq} in channel {channel}");
+                return Ok(Download::Lost);
             }
             downloaded => downloaded?,
         }
     }
     (file["path"], file["sha256"]) = (name.into(), spawn_blocking(move || sha256(&path)).await??.into());
-    Ok(())
+    Ok(Download::Stored)
 }
 
 fn sha256(path: &Path) -> io::Result<String> {

@@ -59,7 +59,7 @@ struct Page {
 /// Begins an export, or continues it.
 ///
 /// # Errors
-/// [`Failure::Runtime`] if the server refuses or stays away, or the directory is unsuitable.
+/// [`Failure::Runtime`] if the server refuses or stays away, its store has lost files, or the directory is unsuitable.
 pub(crate) fn run(args: &ExportArgs) -> Result<(), Failure> {
     let keys = args.data_dir.join("keys");
     let token = match &args.token {
@@ -89,7 +89,7 @@ async fn export(args: &ExportArgs, options: &ClientOptions) -> Result<()> {
     let manifest = Manifest { format: 1, tenant, channel: args.channel.map(|id| id.to_string()), epoch };
     let _lock = claim(dir, &manifest)?;
     let list = dir.join("channels.jsonl");
-    let progress = Progress::new();
+    let progress = Progress::new(args.accept_lost_files);
     ensure!(
         !dir.join("COMPLETE").exists(),
         "it has a complete export already; use a new directory for later messages"
@@ -114,6 +114,11 @@ async fn export(args: &ExportArgs, options: &ClientOptions) -> Result<()> {
         anyhow::Ok(())
     };
     try_join_all((0..WORKERS).map(work)).await?;
+    let lost = progress.lost_files();
+    ensure!(
+        lost <= args.accept_lost_files,
+        "the store lacks {lost} of the files; bring them back and run this again, or add --accept-lost-files {lost}"
+    );
     fs::write(dir.join("COMPLETE"), "")?;
     outln!("{}", progress.finish());
     Ok(())

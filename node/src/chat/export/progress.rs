@@ -20,12 +20,15 @@ pub(super) struct Progress {
     /// What this run has written.
     events: Cell<u64>,
     files: Cell<u64>,
+    /// The files that the store has lost, and how many of them the operator accepts.
+    lost: Cell<u64>,
+    lost_max: u64,
 }
 
 impl Progress {
-    pub(super) fn new() -> Self {
+    pub(super) fn new(lost_max: u64) -> Self {
         let began = Instant::now();
-        let [channels, planned, passed, events, files] = Default::default();
+        let [channels, planned, passed, events, files, lost] = Default::default();
         Self {
             is_watched: stderr().is_terminal(),
             began,
@@ -35,6 +38,8 @@ impl Progress {
             passed,
             events,
             files,
+            lost,
+            lost_max,
         }
     }
 
@@ -58,6 +63,16 @@ impl Progress {
     pub(super) fn count_file(&self) {
         self.files.update(|count| count + 1);
         self.pass(0, 0);
+    }
+
+    /// Counts a lost file, and returns whether the operator accepts it.
+    pub(super) fn count_lost_file(&self) -> bool {
+        self.lost.update(|count| count + 1);
+        self.lost.get() <= self.lost_max
+    }
+
+    pub(super) fn lost_files(&self) -> u64 {
+        self.lost.get()
     }
 
     pub(super) fn show(&self, text: impl FnOnce() -> String) {
