@@ -188,7 +188,7 @@ fn check_bot(settings: &str) {
 }
 
 #[test]
-fn webhooks_and_search_continue_after_a_restore() {
+fn webhooks_and_search_continue_after_a_restore_and_an_old_cursor_is_refused() {
     let [old, new] = [(); 2].map(|()| tempfile::tempdir().expect("a directory"));
     let receiver = Receiver::start(|_| false);
     let backup = old.path().join("backup");
@@ -205,6 +205,7 @@ fn webhooks_and_search_continue_after_a_restore() {
     assert_eq!(node.operate(&["backup", path(&backup), "--secret", path(&secret)]).code, Some(0));
     alice.write(&group, "note lost");
     receiver.texts_until("note lost");
+    let page = alice.get(&format!("{group}/events?after=0"));
     node.kill();
 
     let said = throng(&[
@@ -221,6 +222,8 @@ fn webhooks_and_search_continue_after_a_restore() {
     assert_eq!(alice.search("note"), ["[note] kept"]);
     alice.write(&group, "note new");
     assert_eq!(receiver.texts_until("note new"), ["note kept", "note lost", "note new"]);
+    let poll = format!("{group}/events?wait=25&cursor={}", text(&page["cursor"]));
+    assert_eq!(alice.status("GET", &poll, Value::Null), 410, "its number belongs to another message");
 }
 
 #[test]

@@ -113,6 +113,13 @@ fn a_long_poll_returns_the_next_event_with_the_id_of_its_sender() {
         json!([])
     );
     assert_eq!(wakeups(&node, "events"), [1, 4]);
+    let follow = |page: &Value| {
+        poll(&bob.token, format!("cursor={}", page["cursor"].as_str().expect("a cursor"))).ok()
+    };
+    let next = follow(&stored);
+    assert_eq!((&next["events"][0]["text"], &next["events"][1]), (&json!("second"), &Value::Null));
+    let end = follow(&next);
+    assert_eq!((&end["events"], &end["cursor"]), (&json!([]), &next["cursor"]));
 
     // A member who is removed gets that event, and is then told that nothing follows (contract C7).
     let waiting = poll(&bob.token, format!("after={}&wait=25", head + 1));
@@ -130,6 +137,8 @@ fn a_long_poll_returns_the_next_event_with_the_id_of_its_sender() {
         (&alice, "after=99&wait=25".into(), (410, "stale_epoch")),
         (&alice, "after=0&wait=25&epoch=2".into(), (410, "stale_epoch")),
         (&alice, "after=0&wait=31536000".into(), (422, "limit")),
+        (&alice, "cursor=1&wait=25".into(), (400, "protocol")),
+        (&alice, "cursor=1-0&after=0".into(), (400, "protocol")),
         (&alice, "wait=5".into(), (400, "protocol")),
     ] {
         let (status, problem) = poll(&person.token, query).json();

@@ -52,7 +52,7 @@ def count(case, *names):
     return sum(name in case.query for name in names)
 
 
-POSITIONS = ["after", "before", "around", "since"]
+POSITIONS = ["after", "cursor", "before", "around", "since"]
 
 RULES = {
     # JSON Schema cannot tell 1.0 from 1.

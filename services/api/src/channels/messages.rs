@@ -27,10 +27,14 @@ pub(crate) struct Events {
     /// Number of messages in the channel before these events.
     #[schema(example = 0)]
     messages: u64,
-    /// Changes when the server is restored from a backup. Only requests with `after` get it.
+    /// Changes when the server is restored from a backup. Only requests with `after` or `cursor` get it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, example = 1)]
     epoch: Option<u64>,
+    /// The position after these events, for the next request. Only requests with `after` or `cursor` get it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, example = "1-3")]
+    cursor: Option<String>,
     /// Ids of the users who are typing. Only requests with `wait` get them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     typing: Vec<String>,
@@ -43,6 +47,8 @@ pub(crate) struct Events {
 pub(crate) struct Range {
     /// Return the events that follow this one; 0 for the first events.
     after: Option<u64>,
+    /// Return the events that follow an earlier answer with this `cursor`. It takes the place of `after` and `epoch`.
+    cursor: Option<String>,
     /// Return the events just before this one.
     before: Option<u64>,
     /// Return this event, with those before and after it.
@@ -55,7 +61,7 @@ pub(crate) struct Range {
     limit: Option<u16>,
     /// The `epoch` of the answer from which you have `after`.
     epoch: Option<u64>,
-    /// Seconds to wait for an event after `after`.
+    /// Seconds to wait for an event after `after` or `cursor`.
     #[param(maximum = 25)]
     #[serde(default)]
     wait: u64,
@@ -64,17 +70,17 @@ pub(crate) struct Range {
 /// Read events
 ///
 /// By default, you get the newest ones. To read back, use the number of the first event that you have as `before`. To
-/// read on, use that of the last one as `after`. A response may have fewer events than requested, because long messages
+/// read on, begin with `after`, and then pass the `cursor` of each answer. A response may have fewer events than requested, because long messages
 /// fill it early. It has none only if there are no more.
 ///
-/// With `after` and `wait`, the request waits until a later event exists (long polling).
+/// With `wait`, the request waits until a later event exists (long polling).
 ///
 /// Messages have the content that later edits and deletions leave, and their reactions.
 #[utoipa::path(get, path = "/v1/channels/{channel}/events", tag = "messages", responses(
     (status = 200, description = "Consecutive events, oldest first.", body = Events),
     (status = 404, description = "There is no such channel, or you never were a member. With `wait`: you have left it.",
      body = Problem),
-    (status = 410, description = "The server was restored from a backup: `epoch` is old, or `after` is too high.",
+    (status = 410, description = "The server was restored from a backup: `cursor` or `epoch` is old, or `after` is too high.",
      body = Problem),
 ), params(Range))]
 pub(crate) async fn read_events(
@@ -87,12 +93,19 @@ pub(crate) async fn read_events(
     let limit = limit(range.limit, 50, PAGE_EVENTS_MAX)?;
     let wait = crate::polls::wait(range.wait)?;
     let epoch = current_epoch(&caller, range.epoch)?;
-    let mut events = match (range.after, range.before, range.around, range.since) {
+    let after = match (&range.cursor, range.after) {
+        (Some(cursor), None) => Some(position_of(&caller, cursor)?),
+        (Some(_), Some(_)) => {
+            return Err(Problem::new(Code::PROTOCOL, "Give only one of `after` and `cursor`."));
+        }
+        (None, after) => after,
+    };
+    let mut events = match (after, range.before, range.around, range.since) {
         (Some(after), None, None, None) if !wait.is_zero() => {
             wait_on(&caller, visitor, channel, (after.min(varint::MAX), limit), wait).await
         }
         _ if !wait.is_zero() => {
-            Err(Problem::new(Code::PROTOCOL, "`wait` needs `after`, and no other position."))
+            Err(Problem::new(Code::PROTOCOL, "`wait` needs `after` or `cursor`, and no other position."))
         }
         (Some(after), None, None, None) => read_on(&caller, channel, after.min(varint::MAX), limit).await,
         (None, None, Some(seq), None) => read_around(&caller, channel, seq.min(varint::MAX), limit).await,
@@ -101,11 +114,26 @@ pub(crate) async fn read_events(
             let last = before.map_or(varint::MAX, |before| before.saturating_sub(1).min(varint::MAX));
             read_back(&caller, channel, last, limit).await
         }
-        _ => Err(Problem::new(Code::PROTOCOL, "Give only one of `after`, `before`, `around` and `since`.")),
+        _ => Err(Problem::new(
+            Code::PROTOCOL,
+            "Give only one of `after`, `cursor`, `before`, `around` and `since`.",
+        )),
     }?;
-    events.epoch = range.after.map(|_| epoch);
+    if let Some(after) = after {
+        let last = events.events.last().map_or(after, |event| event.seq);
+        events.epoch = Some(epoch);
+        events.cursor = Some(format!("{epoch}-{last}"));
+    }
     senders::name(&caller, channel, &mut events.events).await?;
     Ok(Json(events))
+}
+
+/// Returns the number of the event in a cursor, unless that is from another epoch.
+fn position_of(caller: &Caller, cursor: &str) -> Result<u64, Problem> {
+    let numbers = cursor.split_once('-').and_then(|(epoch, seq)| epoch.parse().ok().zip(seq.parse().ok()));
+    let (epoch, seq) =
+        numbers.ok_or_else(|| Problem::new(Code::PROTOCOL, "This is not a cursor of events."))?;
+    current_epoch(caller, Some(epoch)).map(|_| seq)
 }
 
 /// Returns the epoch, unless the caller has a position from another one.
@@ -167,6 +195,7 @@ impl Events {
             head: head.0,
             messages,
             epoch: None,
+            cursor: None,
             typing: Vec::new(),
         }
     }
