@@ -319,3 +319,25 @@ fn a_flood_in_one_chat_leaves_an_allowance_for_the_others() {
     alice.write(&quiet, "hello");
     wait("it arrives", || receiver.events().into_iter().find(|event| event["text"] == "hello"));
 }
+
+#[test]
+fn a_webhook_stops_after_410_and_continues_where_it_was_when_it_is_set_again() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let retired = Receiver::refusing(410, |number| number == 0);
+    let failing = Receiver::start(|number| number < 3);
+    let (node, _) = start(dir.path(), &allowing(&[&retired.url, &failing.url]));
+    let [mut shop, mut ann] = ["--service=shop", "--user=ann"]
+        .map(|flag| minted(&node.websocket(), &node.data, &[flag, "--tenant=7"]));
+    shop.must("PUT", "/v1/webhooks/retired", webhook(&retired.url, None));
+    let group = ann.open_group();
+    ann.write(&group, "first");
+    await_error(&mut shop, "answered 410");
+
+    // The three pauses of another webhook are longer than the first one of this webhook would be.
+    shop.must("PUT", "/v1/webhooks/failing", webhook(&failing.url, None));
+    ann.write(&group, "second");
+    failing.texts_until("second");
+    assert_eq!(retired.events(), [Value::Null; 0]);
+    shop.must("PUT", "/v1/webhooks/retired", webhook(&retired.url, None));
+    assert_eq!(retired.texts_until("second"), ["first", "second"]);
+}

@@ -18,6 +18,11 @@ pub(super) struct Receiver {
 impl Receiver {
     /// Answers 500 to the requests with whose number `fails` returns true.
     pub(super) fn start(fails: impl Fn(usize) -> bool + Send + 'static) -> Self {
+        Self::refusing(500, fails)
+    }
+
+    /// Does the same with another status.
+    pub(super) fn refusing(refusal: u16, fails: impl Fn(usize) -> bool + Send + 'static) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").expect("a port");
         let url = format!("http://{}/events", listener.local_addr().expect("bound"));
         let receiver = Self { url, accepted: Arc::default(), head: Arc::default() };
@@ -27,7 +32,7 @@ impl Receiver {
             for (number, mut stream) in listener.incoming().flatten().enumerate() {
                 let events =
                     events_of(&stream, &mut head.lock().expect("no panic")).filter(|_| !fails(number));
-                let status = if events.is_some() { 200 } else { 500 };
+                let status = if events.is_some() { 200 } else { refusal };
                 accepted.lock().expect("no panic").extend(events.into_iter().flatten());
                 let _ =
                     write!(stream, "HTTP/1.1 {status} X\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");

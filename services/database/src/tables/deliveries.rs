@@ -12,6 +12,9 @@ use super::Outgoing;
 use crate::limits::{DELIVERIES_PER_ACCOUNT, DELIVERIES_PER_LANE, DELIVERY_CHANNELS_MAX, DELIVERY_LEASE};
 use crate::{Store, now, number, parsed};
 
+/// The `due_ms` of a webhook that has stopped.
+pub(super) const STOPPED: i64 = i64::MAX;
+
 /// Each lane has its own places for requests, so that slow receivers and the bots of strangers delay no backend.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Lane {
@@ -55,6 +58,8 @@ pub struct Turn {
     pub pause: Duration,
     /// `None` if no request was made.
     pub lane: Option<Lane>,
+    /// The URL whose receiver wants no more requests. If the webhook still has it, it stops until its owner sets it again.
+    pub gone: Option<String>,
 }
 
 impl Store {
@@ -172,12 +177,14 @@ impl Store {
     /// Stores the result of a turn and ends the lease, unless another task has taken it.
     pub async fn release(&self, id: &str, holder: &str, mut turn: Turn) -> Result<(), sqlx::Error> {
         let released = sqlx::query(
-            "UPDATE outgoing_webhooks SET holder = '', due_ms = $3, lane = COALESCE(NULLIF($4, -1), lane), error = $5, \
+            "UPDATE outgoing_webhooks SET holder = '', due_ms = CASE WHEN url = $6 THEN $7 ELSE $3 END, \
+             lane = COALESCE(NULLIF($4, -1), lane), error = $5, \
              failures = CASE WHEN $5 = '' THEN 0 ELSE failures + 1 END WHERE id = $1 AND holder = $2",
         );
         let released = released.bind(id).bind(holder).bind(now() + turn.pause.as_millis() as i64);
         let released =
             released.bind(turn.lane.map_or(-1, |lane| lane as i64)).bind(turn.error.unwrap_or_default());
+        let released = released.bind(turn.gone.unwrap_or_default()).bind(STOPPED);
         let mut changes = self.0.begin().await?;
         if released.execute(&mut *changes).await?.rows_affected() == 0 {
             return changes.rollback().await;

@@ -7,7 +7,7 @@ use throng_wire::{ChannelId, Epoch, ShardId};
 
 use super::Added;
 use super::bots::lock;
-use super::deliveries::Lane;
+use super::deliveries::{Lane, STOPPED};
 use crate::limits::{
     OUTGOING_CLOCK_LEAD, OUTGOING_PER_BOT, OUTGOING_PER_CHANNEL, OUTGOING_PER_SERVICE, OUTGOING_PER_TENANT,
 };
@@ -39,6 +39,8 @@ pub struct OutgoingStatus {
     pub error: String,
     /// Number of channels with events to deliver.
     pub waiting: u64,
+    /// Whether its receiver has asked for no more requests.
+    pub is_stopped: bool,
 }
 
 impl Store {
@@ -106,7 +108,7 @@ impl Store {
     pub async fn outgoing_of(&self, owner: Bearer, epoch: Epoch) -> Result<Vec<OutgoingStatus>, sqlx::Error> {
         let rows = sqlx::query(
             "SELECT name, url, channel, failures, error, (SELECT COUNT(*) FROM webhook_cursors WHERE webhook = id \
-             AND queued_ms > 0 AND head_epoch = $3) FROM outgoing_webhooks WHERE tenant = $1 AND owner = $2 ORDER BY name",
+             AND queued_ms > 0 AND head_epoch = $3), due_ms FROM outgoing_webhooks WHERE tenant = $1 AND owner = $2 ORDER BY name",
         );
         let status = |row: &AnyRow| {
             let name = row.try_get(0)?;
@@ -120,6 +122,7 @@ impl Store {
                 failures: number(row, 3)?,
                 error,
                 waiting: number(row, 5)?,
+                is_stopped: row.try_get::<i64, _>(6)? == STOPPED,
             })
         };
         let rows = rows.bind(i64::from(owner.tenant.0)).bind(owner.user.to_string());

@@ -5,7 +5,7 @@ use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 use std::time::Duration;
 
-use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
+use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use ring::hmac;
@@ -33,6 +33,8 @@ use crate::random::{random_hex, rng};
 
 const REVOKED: &str =
     "The key or token that has set this webhook has expired or is revoked. Set it again with a valid one.";
+
+const GONE: &str = "The receiver answered 410 Gone, so this webhook has stopped. Set it again to continue.";
 
 const OVER_ALLOWANCE: &str =
     "The webhooks of this person have reached the limit allowances.webhook_kb. Their events wait.";
@@ -119,8 +121,15 @@ async fn take_turn(
     if posts && let Err(wait) = app.allowances.take_delivery(hook.owner, bytes) {
         app.counters.count_webhook(WebhookEvent::Refused, Some(hook.owner), OVER_ALLOWANCE);
         let pause = wait.max(DELIVERY_TIME_MAX); // the events are read again, and then fill larger requests
-        return Turn { cursors: Vec::new(), error: Some(OVER_ALLOWANCE.to_owned()), pause, lane: None };
+        return Turn {
+            cursors: Vec::new(),
+            error: Some(OVER_ALLOWANCE.to_owned()),
+            pause,
+            lane: None,
+            gone: None,
+        };
     }
+    let mut gone = None;
     let outcome = match batch {
         None => Err(REVOKED.to_owned()),
         Some(Batch { cursors, has_left_out: true, .. }) if !posts => {
@@ -130,14 +139,20 @@ async fn take_turn(
                 error: Some(OVER_ALLOWANCE.to_owned()),
                 pause: DELIVERY_TIME_MAX,
                 lane: None,
+                gone: None,
             };
         }
         Some(Batch { events, cursors, .. }) if events.is_empty() => Ok(cursors),
         Some(Batch { events, cursors, .. }) => {
             match timeout(DELIVERY_TIME_MAX, post(app, hook, &events, kept)).await {
-                Ok(posted) => {
-                    posted.map(|()| cursors).map_err(|error| format!("The request failed: {error}."))
+                Ok(Ok(status)) if status.is_success() => Ok(cursors),
+                // Standard Webhooks, "Delivery success and failure"
+                Ok(Ok(StatusCode::GONE)) => {
+                    gone = Some(hook.url.clone());
+                    Err(GONE.to_owned())
                 }
+                Ok(Ok(status)) => Err(format!("The request failed: the receiver answered {status}.")),
+                Ok(Err(error)) => Err(format!("The request failed: {error}.")),
                 Err(_) => {
                     Err(format!("The receiver did not answer within {} s.", DELIVERY_TIME_MAX.as_secs()))
                 }
@@ -147,13 +162,13 @@ async fn take_turn(
     let lane = if began.elapsed() < DELIVERY_SLOW { Lane::of(hook.owner) } else { Lane::slow(hook.owner) };
     let lane = posts.then_some(lane);
     match outcome {
-        Ok(cursors) => Turn { cursors, error: None, pause: Duration::ZERO, lane },
+        Ok(cursors) => Turn { cursors, error: None, pause: Duration::ZERO, lane, gone },
         Err(error) => {
             // The path of a URL may be a secret.
             let host = hook.url.split(['/', '?']).nth(2).unwrap_or_default();
             app.counters.count_webhook(WebhookEvent::Failed, Some(hook.owner), &format!("{host}: {error}"));
             let pause = DELIVERY_PAUSES.delay(hook.failures, Duration::ZERO, &mut rng());
-            Turn { cursors: Vec::new(), error: Some(error), pause, lane }
+            Turn { cursors: Vec::new(), error: Some(error), pause, lane, gone }
         }
     }
 }
@@ -163,7 +178,7 @@ async fn post(
     hook: &Outgoing,
     events: &[String],
     kept: &mut Option<(String, Endpoint)>,
-) -> io::Result<()> {
+) -> io::Result<StatusCode> {
     let body =
         format!(r#"{{"type":"events","tenant":{},"events":[{}]}}"#, hook.owner.tenant.0, events.join(","));
     let target = format!("{}\n{}", hook.url, hook.headers);
@@ -173,12 +188,11 @@ async fn post(
     };
     sign(&mut endpoint, &hook.secret, &hook.id, &body)?;
     let status = endpoint.notify(body.into()).await?;
-    if !status.is_success() {
-        return Err(io::Error::other(format!("the receiver answered {status}")));
+    if status.is_success() {
+        app.counters.count_webhook(WebhookEvent::Delivered, Some(hook.owner), "");
+        *kept = Some((target, endpoint));
     }
-    app.counters.count_webhook(WebhookEvent::Delivered, Some(hook.owner), "");
-    *kept = Some((target, endpoint));
-    Ok(())
+    Ok(status)
 }
 
 /// Sets the headers of Standard Webhooks for a body.

@@ -149,7 +149,7 @@ pub(crate) async fn list_webhooks(
     let owner = owner(&caller, backend).await?;
     let mut webhooks = Vec::new();
     for status in caller.app.store().await?.outgoing_of(owner, caller.app.host.epoch()).await? {
-        let OutgoingStatus { name, url, channel, mut failures, mut error, mut waiting } = status;
+        let OutgoingStatus { name, url, channel, mut failures, mut error, mut waiting, .. } = status;
         // The state would tell a former member when others write.
         if !owner.is_service
             && let Err(problem) = caller.ask(Describe { channel: id(&channel)? }).await
