@@ -78,12 +78,18 @@ fn the_last_message_of_a_group_arrives_before_the_group_is_deleted() {
     let [mut shop, mut ann] = ["--service=shop", "--user=ann"]
         .map(|flag| minted(&node.websocket(), &dir.path().join("data"), &[flag, "--tenant=7"]));
     shop.must("PUT", "/v1/webhooks/all", webhook(&receiver.url, None));
-    let [kept, lost] = [(); 2].map(|()| ann.open_group());
+    let [kept, lost, overdue] = [(); 3].map(|()| ann.open_group());
     ann.write(&kept, "goodbye");
-    assert_eq!(shop.status("DELETE", &kept, Value::Null), 409);
+    await_error(&mut shop, r#""waiting":3"#);
+    assert_eq!([&mut shop, &mut ann].map(|it| it.status("DELETE", &kept, Value::Null)), [409; 2]);
+    let database = rusqlite::Connection::open(node.data.join("accounts.sqlite")).expect("it opens");
+    let age = "UPDATE webhook_cursors SET queued_ms = queued_ms - 7 * 86400000 WHERE channel = ?1";
+    assert_eq!(database.execute(age, [id_of(&overdue)]).expect("written"), 1);
+    ann.must("DELETE", &overdue, Value::Null);
     shop.must("DELETE", &format!("{lost}?force=true"), Value::Null);
     is_failing.store(false, Ordering::Relaxed);
-    wait("the deletion", || (shop.status("DELETE", &kept, Value::Null) == 204).then_some(()));
+    shop.must("PUT", "/v1/webhooks/all", webhook(&receiver.url, None)); // it ends the pause
+    wait("the deletion", || (ann.status("DELETE", &kept, Value::Null) == 204).then_some(()));
     assert!(receiver.events().iter().any(|event| event["text"] == "goodbye"));
 }
 

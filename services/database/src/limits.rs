@@ -126,6 +126,10 @@ pub const LINKS_MAX: u32 = 1_000;
 /// erasure, and the empty inbox from after it.
 pub const ERASED_CHANNELS_LIFE: Duration = Duration::from_hours(7 * 24);
 
+/// How long the undelivered events of a backend's webhook keep a user from deleting their group. A backend that is gone must not do
+/// that forever. Deleted data leaves the disks within the same time by default.
+pub const UNDELIVERED_KEEP_MAX: Duration = Duration::from_hours(7 * 24);
+
 /// Open reports of one person. With 20 KB each, an account can store 400 KB.
 pub const OPEN_REPORTS_PER_PERSON: u64 = 20;
 

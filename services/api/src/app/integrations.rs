@@ -7,9 +7,10 @@ use std::time::Instant;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::digest::{SHA256, digest};
-use throng_wire::{ChannelId, Code, DeviceId, Seq, Tenant};
+use throng_database::Backlog;
+use throng_wire::{ChannelId, DeviceId, Seq, Tenant};
 use tokio::sync::Notify;
-use tokio::time::{sleep, timeout};
+use tokio::time::sleep;
 
 use crate::app::App;
 use crate::app::options::IntegrationOptions;
@@ -28,31 +29,28 @@ pub(crate) struct Integrations {
 }
 
 impl App {
-    /// Gives the webhooks of backends a moment to deliver a channel's events up to `head`.
-    ///
-    /// # Errors
-    /// CONFLICT if they are still behind, or the error of the database.
+    /// Gives webhooks a moment to deliver a channel's events up to `head`, and returns what they still lack.
     pub(crate) async fn flush_webhooks(
         &self,
         tenant: Tenant,
         channel: ChannelId,
         head: Seq,
-    ) -> Result<(), Problem> {
+    ) -> Result<Backlog, Problem> {
         if !self.has_database() {
-            return Ok(());
+            return Ok(Backlog::None);
         }
-        let flush = async {
-            let store = self.store().await?;
-            if store.queue(self.host.epoch(), &[(tenant, channel, head)]).await? {
-                self.integrations.news.notify_one();
+        let store = self.store().await?;
+        if store.queue(self.host.epoch(), &[(tenant, channel, head)]).await? {
+            self.integrations.news.notify_one();
+        }
+        let began = Instant::now();
+        loop {
+            let backlog = store.backlog(tenant, channel).await?;
+            if backlog == Backlog::None || began.elapsed() >= FLUSH_WAIT_MAX {
+                return Ok(backlog);
             }
-            while store.is_delivering(tenant, channel).await? {
-                sleep(FLUSH_CHECK_EVERY).await;
-            }
-            Ok(())
-        };
-        let behind = "A webhook has not received all events of this group yet. Try again later, or lose them with ?force=true.";
-        timeout(FLUSH_WAIT_MAX, flush).await.unwrap_or_else(|_| Err(Problem::new(Code::CONFLICT, behind)))
+            sleep(FLUSH_CHECK_EVERY).await;
+        }
     }
 }
 

@@ -2,8 +2,8 @@
 
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
-use throng_database::ChannelData;
-use throng_wire::{ChannelSettings, Code, Reach, Rules, Setting, frame};
+use throng_database::{Backlog, ChannelData};
+use throng_wire::{ChannelId, ChannelSettings, Code, Reach, Rules, Setting, frame};
 use utoipa::ToSchema;
 
 use super::{Channel, Class, RoleName};
@@ -218,7 +218,7 @@ pub(crate) struct Deletion {
     (status = 204, description = "The group is deleted."),
     (status = 403, description = "You are not an owner, or the channel is under a legal hold.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
-    (status = 409, description = "Only for a backend: a webhook has not received all events of the group yet.", body = Problem),
+    (status = 409, description = "The webhook of a backend has not received all events of the group yet.", body = Problem),
     (status = 422, description = "The channel is direct.", body = Problem),
 ), params(Deletion))]
 pub(crate) async fn delete_channel(
@@ -232,18 +232,31 @@ pub(crate) async fn delete_channel(
         return Err(Problem::new(Code::FORBIDDEN, "Only the backend deletes chats. Leave the chat instead."));
     }
     if !(force && caller.bearer.is_service) {
-        let head = caller.ask(frame::Describe { channel }).await?.head;
-        let flushed = caller.app.flush_webhooks(caller.bearer.tenant, channel, head).await;
-        // A user can do nothing about a webhook, and must still be able to delete a group.
-        if caller.bearer.is_service {
-            flushed?;
-        }
+        await_webhooks(&caller, channel).await?;
     }
     caller.ask(frame::CloseChannel { channel }).await?;
     if let Ok(store) = caller.app.store().await {
-        // Deleting a group needs no database. A backend can still empty a record that stays.
+        // The group is deleted in any case. A backend can still empty a record that stays.
         let _ = store.set_channel_data((caller.bearer.tenant, channel), &ChannelData::new()).await;
     }
     tracing::info!(%channel, user = %caller.bearer.user, device = %caller.bearer.device, "a group was deleted");
     Ok(StatusCode::NO_CONTENT)
+}
+
+/// Refuses a deletion that would take events from a backend. Any member can add a bot, so bots only get a moment.
+async fn await_webhooks(caller: &Caller, channel: ChannelId) -> Result<(), Problem> {
+    let group = caller.ask(frame::Describe { channel }).await?;
+    let is_service = caller.bearer.is_service;
+    if channel.is_direct() || (group.role != frame::Role::Owner && !is_service) {
+        return Ok(()); // the shard refuses the deletion
+    }
+    let advice = match caller.app.flush_webhooks(caller.bearer.tenant, channel, group.head).await? {
+        Backlog::OfBackend | Backlog::Overdue if is_service => {
+            "Try again later, or lose them with ?force=true."
+        }
+        Backlog::OfBackend => "Try again later.",
+        Backlog::None | Backlog::OfBot | Backlog::Overdue => return Ok(()),
+    };
+    let sentence = format!("A webhook has not received all events of this group yet. {advice}");
+    Err(Problem::new(Code::CONFLICT, sentence))
 }

@@ -9,8 +9,11 @@ use throng_api_core::Bearer;
 use throng_wire::{ChannelId, Epoch, Reach, Seq, ServerTs, ShardId, Tenant, varint};
 
 use super::Outgoing;
-use crate::limits::{DELIVERIES_PER_ACCOUNT, DELIVERIES_PER_LANE, DELIVERY_CHANNELS_MAX, DELIVERY_LEASE};
-use crate::{Store, now, number, parsed};
+use super::parameters::sql;
+use crate::limits::{
+    DELIVERIES_PER_ACCOUNT, DELIVERIES_PER_LANE, DELIVERY_CHANNELS_MAX, DELIVERY_LEASE, UNDELIVERED_KEEP_MAX,
+};
+use crate::{Store, confirmed_now, now, number, parsed};
 
 /// The `due_ms` of a webhook that has stopped.
 pub(super) const STOPPED: i64 = i64::MAX;
@@ -49,6 +52,17 @@ pub struct Cursor {
     pub epoch: Epoch,
     pub seq: Seq,
     pub ts: ServerTs,
+}
+
+/// The undelivered events of a channel, from the least to the most important.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Backlog {
+    None,
+    /// They are for a bot whose receiver works.
+    OfBot,
+    /// They have waited for a backend longer than [`UNDELIVERED_KEEP_MAX`].
+    Overdue,
+    OfBackend,
 }
 
 /// The result of a task's turn.
@@ -165,13 +179,21 @@ impl Store {
         rows.fetch_all(&self.0).await?.iter().map(cursor).collect()
     }
 
-    /// Returns whether a backend's webhook still has events of this channel to deliver.
-    pub async fn is_delivering(&self, tenant: Tenant, channel: ChannelId) -> Result<bool, sqlx::Error> {
-        let row = sqlx::query(
-            "SELECT 1 FROM outgoing_webhooks JOIN webhook_cursors AS known ON webhook = id AND known.channel = $2 \
-             WHERE tenant = $1 AND is_service <> 0 AND queued_ms > 0 LIMIT 1",
-        );
-        Ok(row.bind(i64::from(tenant.0)).bind(channel.to_string()).fetch_optional(&self.0).await?.is_some())
+    /// Returns which webhooks still have events of this channel to deliver. Those that have stopped do not count.
+    pub async fn backlog(&self, tenant: Tenant, channel: ChannelId) -> Result<Backlog, sqlx::Error> {
+        let rows = "SELECT is_service, queued_ms, failures FROM outgoing_webhooks JOIN webhook_cursors AS known \
+                    ON webhook = id AND known.channel = $2 WHERE tenant = $1 AND queued_ms > 0 AND due_ms < $3";
+        let overdue_ms = confirmed_now() - UNDELIVERED_KEEP_MAX.as_millis() as i64;
+        let mut backlog = Backlog::None;
+        for row in sql!(rows, tenant, channel, STOPPED).fetch_all(&self.0).await? {
+            backlog = backlog.max(match number(&row, 0)? {
+                0 if number(&row, 2)? > 0 => Backlog::None,
+                0 => Backlog::OfBot,
+                _ if row.try_get::<i64, _>(1)? < overdue_ms => Backlog::Overdue,
+                _ => Backlog::OfBackend,
+            });
+        }
+        Ok(backlog)
     }
 
     /// Stores the result of a turn and ends the lease, unless another task has taken it.

@@ -27,7 +27,7 @@ mod tests;
 pub use self::accounts::{Account, Origin, Person};
 pub use self::backends::{BackendUser, ChannelData};
 pub use self::bots::{Added, KeyRow};
-pub use self::deliveries::{Cursor, Lane, Turn};
+pub use self::deliveries::{Backlog, Cursor, Lane, Turn};
 pub use self::erasures::{ChannelState, Erasure};
 pub use self::finding::{Found, ListedGroup};
 pub use self::grants::GrantRow;
