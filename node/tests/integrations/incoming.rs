@@ -91,3 +91,26 @@ fn what_scripts_post_arrives_and_mentions_those_whom_the_group_allows() {
     alice.must("PATCH", &group, json!({"mention_all": "admin"}));
     assert_eq!(posted(alert)["mentions"], json!([number]), "the alert still arrives");
 }
+
+#[test]
+fn a_webhook_that_ends_with_its_login_or_with_a_password_says_so_once_in_its_group() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (node, mut alice) = start(dir.path(), "");
+    let group = alice.open_group();
+    let mut bob = Person::log_in(&node, "bob");
+    bob.set_membership("PUT", &group);
+    let [brief, lasting] = [Value::Null, crate::integrations::PASSWORD.into()].map(|password| {
+        alice.must("POST", &format!("{group}/hooks"), json!({"name": "Alerts", "password": password}))
+    });
+    let mut notices = || {
+        let events = bob.get(&format!("{group}/events"))["events"].take();
+        let notices = events.as_array().expect("a list").iter().filter(|event| event["system"] == true);
+        Vec::from_iter(notices.map(|event| event["sender_id"].clone()))
+    };
+
+    alice.must("POST", "/v1/logout", Value::Null);
+    assert_eq!([&brief, &brief, &lasting].map(|hook| post(&node, hook, HELLO)), [404, 404, 200]);
+    assert_eq!(json!(notices()), json!([brief["id"]]));
+    assert_eq!(node.operate(&["user", "end-programs", "alice"]).code, Some(0));
+    assert_eq!(json!(notices()), json!([brief["id"], lasting["id"]]));
+}

@@ -19,9 +19,11 @@ use throng_api_core::limits::LOGGED_OUT_TIME;
 use throng_database::{ACCOUNTS_TENANT, Store};
 use throng_runtime::unix_millis;
 use throng_wire::limits::LOG_OUT_DEVICES_MAX;
-use throng_wire::{Code, DeviceId, Revocation, Tenant, UserId, frame};
+use throng_wire::{ChannelId, Code, DeviceId, Revocation, Tenant, UserId, frame};
 use tokio::time::{sleep, timeout};
 
+use crate::app::caller::Caller;
+use crate::app::publish::publish_notice;
 use crate::app::{App, finish};
 use crate::limits::{LOGOUT_CLOCK_LEAD, LOGOUT_PAUSE, LOGOUT_WAIT_MAX, SWEEP_LOGINS_MAX, SWEEP_PAUSE};
 use crate::problem::Problem;
@@ -72,18 +74,43 @@ impl App {
     }
 
     /// Ends the keys of an account's bots with their sessions, and the incoming webhooks that the account has created.
-    pub(crate) async fn end_programs(&self, owner: UserId) -> Result<(), Problem> {
+    pub(crate) async fn end_programs(self: &Arc<Self>, owner: UserId) -> Result<(), Problem> {
         let store = self.store().await?;
         let hooks = store.end_programs(owner).await?.into_iter();
-        let leaving = join_all(hooks.map(|(user, channel)| {
-            self.ask(Bearer::of(ACCOUNTS_TENANT, user), frame::Leave { channel, user })
-        }));
-        try_join_all(Vec::from_iter(
-            store.bots_of(owner).await?.iter().map(|bot| self.confirm_ended(bot.user)),
-        ))
-        .await?;
-        leaving.await; // a webhook that stays a member can no longer post
-        Ok(())
+        let reason = "its creator has a new password, or an admin has ended their programs";
+        let leaving =
+            join_all(hooks.map(|(user, channel)| {
+                self.dismiss_webhook(Bearer::of(ACCOUNTS_TENANT, user), channel, reason)
+            }));
+        let revoking = async {
+            let bots = store.bots_of(owner).await?;
+            try_join_all(Vec::from_iter(bots.iter().map(|bot| self.confirm_ended(bot.user)))).await
+        };
+        let (_, revoked) = tokio::join!(leaving, revoking); // a webhook that stays a member can no longer post
+        revoked.map(drop)
+    }
+
+    /// Takes an incoming webhook that has ended out of its group. It first says why, because silence would look like good news to
+    /// those who wait for its alerts.
+    pub(crate) async fn dismiss_webhook(
+        self: &Arc<Self>,
+        hook: Bearer,
+        channel: ChannelId,
+        reason: &str,
+    ) -> Result<(), Problem> {
+        let sender = Caller { app: Arc::clone(self), bearer: hook };
+        let text =
+            format!("This webhook has ended, because {reason}. An admin of this group can create a new one.");
+        if let Err(problem) =
+            publish_notice(&sender, channel, Some("the end of a webhook".to_owned()), text).await
+            && !problem.is_final()
+        {
+            return Err(problem);
+        }
+        match sender.ask(frame::Leave { channel, user: hook.user }).await {
+            Err(problem) if !problem.is(Code::NOT_FOUND) => Err(problem),
+            _ => Ok(()),
+        }
     }
 
     async fn end_access(

@@ -19,6 +19,7 @@ pub(crate) mod poll_counters;
 pub(crate) mod poll_sessions;
 mod probes;
 pub(crate) mod provider;
+pub(crate) mod publish;
 mod response_buffers;
 pub(crate) mod scan;
 mod sealer;

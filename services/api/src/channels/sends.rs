@@ -1,20 +1,17 @@
 //! Sending messages, and changing them.
 
-use std::sync::PoisonError;
-
 use axum::http::StatusCode;
 use serde::Serialize;
-use throng_api_core::{Bearer, Sender};
-use throng_wire::frame::{Describe, EraseMessages, Publish, Published};
+use throng_wire::frame::{Describe, EraseMessages, Published};
 use throng_wire::limits::PAGE_EVENTS_MAX;
-use throng_wire::{Attempt, Cause, ChannelId, Code, Content, DeviceId, EventKind, Reaction, Seq};
+use throng_wire::{Cause, ChannelId, Code, Content, EventKind, Reaction, Seq};
 use utoipa::ToSchema;
 
 use super::new_message::{NewBody, NewMessage, event};
 use crate::app::caller::{Author, Caller};
 use crate::app::extract::{Json, Key, Path, id};
+use crate::app::publish::publish;
 use crate::problem::Problem;
-use crate::random::random;
 
 /// A stored message.
 #[derive(Serialize, ToSchema)]
@@ -56,51 +53,6 @@ pub(crate) async fn send_message(
     let Published { seq, ts, duplicate } = publish(&caller, id(&channel)?, key, content).await?;
     let status = if duplicate { StatusCode::OK } else { StatusCode::CREATED };
     Ok((status, Json(Stored { seq: seq.0, ts: ts.0 })))
-}
-
-/// Sends an event, which a later request with the same key repeats.
-pub(crate) async fn publish(
-    caller: &Caller,
-    channel: ChannelId,
-    key: Option<String>,
-    content: Content,
-) -> Result<Published, Problem> {
-    let Some(key) = key else { return publish_once(caller, channel, content).await };
-    let Bearer { tenant, user, device, .. } = caller.bearer;
-    let sender = caller.app.request_ids.sender((tenant, user), device, &key);
-    publish_as(caller, channel, &sender, content).await
-}
-
-async fn publish_as(
-    caller: &Caller,
-    channel: ChannelId,
-    sender: &Sender,
-    Content { kind, attributes, body }: Content,
-) -> Result<Published, Problem> {
-    let client_msg_id = sender.id;
-    let attempt = Attempt::first(sender.id);
-    let publish =
-        Publish { channel, client_msg_id, attempt, kind, attributes: attributes.as_ref(), body: &body };
-    caller.ask_as(sender.device, publish).await
-}
-
-/// Sends a message that no request repeats.
-async fn publish_once(caller: &Caller, channel: ChannelId, content: Content) -> Result<Published, Problem> {
-    let senders = || caller.app.senders.lock().unwrap_or_else(PoisonError::into_inner);
-    let idle = senders().take();
-    let sender = match idle {
-        Some(sender) => sender,
-        None => {
-            let device = random().map_err(|error| Problem::internal(&error))?;
-            Sender::new(DeviceId(u64::from_be_bytes(device)))
-        }
-    };
-    let result = publish_as(caller, channel, &sender, content).await;
-    // After other errors, the message may still be stored later.
-    if result.as_ref().map_or_else(Problem::is_final, |_| true) {
-        senders().put_back(sender);
-    }
-    result
 }
 
 /// Edit a message

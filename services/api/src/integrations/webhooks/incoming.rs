@@ -23,8 +23,8 @@ use crate::app::caller::Caller;
 use crate::app::counters::{Change, WebhookEvent};
 use crate::app::extract::{Client, Json, Key, Path, id, read_body};
 use crate::app::integrations::hash_of;
+use crate::app::publish::publish;
 use crate::app::{App, finish, login_ended};
-use crate::channels::sends::publish;
 use crate::limits::{INCOMING_PER_CHANNEL, INCOMING_PER_SERVED_USER, REQUEST_TIME_MAX, WEBHOOK_MENTIONS_MAX};
 use crate::problem::Problem;
 use crate::random::{random_bytes, random_hex};
@@ -308,14 +308,21 @@ async fn members(
     Ok(members)
 }
 
-async fn working(app: &App, hash: &str) -> Result<Option<Incoming>, Problem> {
+async fn working(app: &Arc<App>, hash: &str) -> Result<Option<Incoming>, Problem> {
     let Some(hook) = app.store().await?.incoming(hash).await? else { return Ok(None) };
-    Ok((!has_lost_login(app, &hook).await?).then_some(hook))
+    Ok((!end_with_login(app, &hook).await?).then_some(hook))
 }
 
-async fn has_lost_login(app: &App, hook: &Incoming) -> Result<bool, Problem> {
+/// Ends a webhook that was made without a password, if its login has ended. Returns whether it did.
+async fn end_with_login(app: &Arc<App>, hook: &Incoming) -> Result<bool, Problem> {
     let Some(device) = hook.device else { return Ok(false) };
-    Ok(app.has_login(Bearer { device, ..Bearer::of(hook.tenant, hook.creator) }).await? != Some(true))
+    if app.has_login(Bearer { device, ..Bearer::of(hook.tenant, hook.creator) }).await? == Some(true) {
+        return Ok(false);
+    }
+    let reason = "it was made without a password, and its creator has been logged out";
+    app.dismiss_webhook(member(hook), hook.channel, reason).await?;
+    app.store().await?.delete_incoming(hook.user).await?;
+    Ok(true)
 }
 
 async fn administered(caller: &Caller, channel: &str) -> Result<frame::Settings, Problem> {
@@ -364,7 +371,7 @@ async fn present(
         match answer.is_err_and(|problem| problem.is(Code::NOT_FOUND)) {
             true if may_be_joining => {}
             true => store.delete_incoming(hook.user).await?,
-            false if has_lost_login(&caller.app, &hook).await? => remove(&caller.app, &hook).await?,
+            false if end_with_login(&caller.app, &hook).await? => {}
             false => present.push(hook),
         }
     }
