@@ -3,6 +3,7 @@
 pub(crate) mod erasure;
 mod finding;
 mod matrix;
+mod notices;
 mod restore;
 mod team;
 

@@ -30,8 +30,8 @@ use sqlx::any::AnyRow;
 use sqlx::migrate::{Migration, MigrationType, Migrator};
 use sqlx::{Row, SqlSafeStr};
 use throng_runtime::unix_millis;
-use throng_wire::Tenant;
 use throng_wire::ids::ParseIdError;
+use throng_wire::{Tenant, UserId};
 
 pub use self::claim::{Claim, Right, Unfit};
 pub use self::lookup::AccountLookup;
@@ -43,6 +43,9 @@ pub use self::tables::*;
 
 /// The tenant of all accounts. The users of other tenants have tokens from the operator.
 pub const ACCOUNTS_TENANT: Tenant = Tenant(0);
+
+/// The sender of the server's notices to accounts. It has a profile but no row, and no subject is known to have this hash.
+pub const NOTIFIER: UserId = UserId(*b"throng notifier.");
 
 /// Where accounts are stored.
 #[derive(Clone, Debug)]

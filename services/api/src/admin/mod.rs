@@ -6,6 +6,7 @@
 mod default_groups;
 mod grants;
 mod invitations;
+mod notices;
 pub(crate) mod operator;
 mod people;
 mod reports;

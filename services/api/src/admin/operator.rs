@@ -182,7 +182,11 @@ impl Operator {
             let hash = app.passwords.hash(OPERATOR, password).await?;
             app.record(UserId::NIL, "password", user, "").await?;
             app.store().await?.reset_password(user, &hash, None).await?;
-            app.end_all_logins(ACCOUNTS_TENANT, user).await
+            app.end_all_logins(ACCOUNTS_TENANT, user).await?;
+            // This also brings up the earlier notices. The recovery of an account must not depend on one more shard.
+            let text = "The operator has given your account a new password.".to_owned();
+            let _ = admin::notices::notify(&app, user, None, text).await;
+            Ok(())
         })
         .await
     }

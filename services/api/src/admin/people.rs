@@ -236,8 +236,8 @@ pub(super) async fn change_person(
 
 /// Make a link with which a person chooses a new password
 ///
-/// It works once, within a day, and replaces an earlier one. Anyone with it can take over an account without a second
-/// factor, which ends all its logins.
+/// It works once, within a day, and replaces an earlier one. The person first gets a notice with your name. Using the link
+/// needs their second factor, if they have one, and ends all their logins.
 #[utoipa::path(post, path = "/v1/admin/people/{person}/reset", tag = "administration", responses(
     (status = 200, description = "The link.", body = SecretLink),
     (status = 403, description = "You are not an admin, or only the operator makes such links here.", body = Problem),
@@ -259,6 +259,7 @@ pub(super) async fn make_reset_link(
         ));
     }
     admin.record("reset link", other.person.user, "").await?;
+    admin.announce_link(other.person.user, "gives your account a new password").await?;
     admin
         .app
         .make_link(
@@ -272,7 +273,7 @@ pub(super) async fn make_reset_link(
 /// Make a link with which a person moves an account to the OpenID provider
 ///
 /// It works once, within a day, and replaces an earlier one. The person who opens it and logs in at the provider gets the
-/// account, which loses its password or its former provider, and all its logins.
+/// account, which loses its password or its former provider, and all its logins. The owner first gets a notice with your name.
 #[utoipa::path(post, path = "/v1/admin/people/{person}/oidc", tag = "administration", responses(
     (status = 200, description = "The link.", body = SecretLink),
     (status = 403, description = "You are not an admin, or only the operator makes this link.", body = Problem),
@@ -302,6 +303,7 @@ pub(super) async fn make_provider_link(
         return Err(Problem::new(Code::UNSUPPORTED, "This account is disabled, or is a bot."));
     }
     admin.record("provider link", user, "").await?;
+    admin.announce_link(user, "moves your account to single sign-on").await?;
     let link = Link::new(Purpose::Provider, admin.user(), user, RESET_LINK_LIFE);
     admin.app.make_link(admin.device(), link).await.map(Json)
 }

@@ -5,7 +5,7 @@ use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use serde::Serialize;
 use throng_api_core::Bearer;
-use throng_database::ACCOUNTS_TENANT;
+use throng_database::{ACCOUNTS_TENANT, NOTIFIER};
 use throng_wire::frame::{self, ChannelClass};
 use throng_wire::limits::PEOPLE_LIST_MAX;
 use throng_wire::link::PeopleList;
@@ -123,7 +123,7 @@ pub(crate) async fn list_blocks(caller: Caller) -> Result<Json<People>, Problem>
 #[utoipa::path(put, path = "/v1/me/blocks/{user}", tag = "people", responses(
     (status = 202, description = "The block is stored. The server completes it by itself.", body = Pending),
     (status = 204, description = "The user is blocked."),
-    (status = 404, description = "The id is nil, or your own.", body = Problem),
+    (status = 404, description = "The id is nil, your own, or that of the server's notices.", body = Problem),
     (status = 422, description = "You have blocked 1,000 people.", body = Problem),
 ))]
 pub(crate) async fn block_user(caller: Caller, Path(other): Path<String>) -> Result<Response, Problem> {
@@ -133,6 +133,9 @@ pub(crate) async fn block_user(caller: Caller, Path(other): Path<String>) -> Res
     }
     if other == UserId::NIL {
         return Err(Problem::new(Code::NOT_FOUND, "No one has the nil id."));
+    }
+    if other == NOTIFIER {
+        return Err(Problem::new(Code::NOT_FOUND, "You cannot block the notices of the server."));
     }
     let answer = set_blocked(&caller, other, true).await?;
     // The block must succeed while the database is down. The bots in these chats can also be blocked one by one.

@@ -16,9 +16,9 @@ use throng_api::{
     Service, Uplink,
 };
 use throng_api_core::{GuessLimits, Rate};
-use throng_database::{Claim, Database, Right};
+use throng_database::{Claim, Database, NOTIFIER, Right};
 use throng_rig::wait::PATIENCE;
-use throng_wire::frame::{Done, Welcome};
+use throng_wire::frame::{Channel, Done, Published, Welcome};
 use throng_wire::link::{Answer, Op, Refusal};
 use throng_wire::{
     Attributes, ClusterId, Code, DeviceId, Epoch, Event, EventKind, Frame, History, MemberNo, Reach,
@@ -36,7 +36,7 @@ const NO_LEADER: Refusal = Refusal::new(Code::UNAVAILABLE, 200);
 type Shards = Box<dyn Fn(Op) -> Answered + Send + Sync>;
 
 /// Issues numbered tokens and remembers their owners. No shard has a leader, so all operations but
-/// logouts and settings are refused. The node's tests use real tokens and shards.
+/// logouts, settings and notices are refused. The node's tests use real tokens and shards.
 #[derive(Default)]
 struct Process {
     issued: Mutex<HashMap<String, Bearer>>,
@@ -152,6 +152,15 @@ impl Host for Process {
             Op::CheckToken(_) if revoked.iter().any(covers) => Err(Refusal::new(Code::TOKEN_INVALID, 0)),
             Op::CheckToken(_) => Ok(Answer::Done(Done)),
             Op::HideReads(_) | Op::Quiet(_) => Ok(Answer::Done(Done)),
+            Op::Create(new) if new.members == [NOTIFIER] => Ok(Answer::Channel(Channel {
+                channel: new.channel,
+                class: new.class,
+                head: Seq(2),
+                member: MemberNo(1),
+            })),
+            Op::Publish { .. } if from.user == NOTIFIER => {
+                Ok(Answer::Published(Published { seq: Seq(3), ts: ServerTs(0), duplicate: false }))
+            }
             _ => Err(NO_LEADER),
         };
         if !matches!(op, Op::CheckToken(_)) {

@@ -162,6 +162,10 @@ impl Store {
                 people.push(person(&row)?);
             }
         }
+        if distinct.contains(&crate::NOTIFIER) {
+            let notifier = Person::bot(crate::NOTIFIER, UserId::NIL, "throng", "Server notices");
+            people.push(Person { owner: None, ..notifier });
+        }
         people.sort_unstable_by(|one, other| one.name.cmp(&other.name));
         Ok(people)
     }

@@ -1,0 +1,55 @@
+//! The notices of the server.
+
+use serde_json::{Value, json};
+use throng_database::NOTIFIER;
+use throng_wire::ChannelId;
+
+use super::{PASSWORD, code_of, proof, start, text, user};
+use crate::channels::Person;
+use crate::rig::wait;
+
+impl Person {
+    fn chat_of_notices(&self) -> String {
+        ChannelId::direct_in(throng_database::ACCOUNTS_TENANT, self.id.parse().expect("an id"), NOTIFIER)
+            .to_string()
+    }
+
+    fn notices(&mut self) -> Vec<String> {
+        let (_, page) = self.ask("GET", &format!("/v1/channels/{}/events", self.chat_of_notices()), None);
+        let events = page["events"].as_array().into_iter().flatten();
+        Vec::from_iter(
+            events.filter(|event| event["system"] == true).map(|event| text(&event["text"]).to_owned()),
+        )
+    }
+}
+
+#[test]
+fn the_owner_learns_who_has_made_a_reset_link_and_its_user_cannot_hide_that() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (node, mut alice) = start(dir.path(), "[channels]\nconsent = true");
+    let mut bob = Person::log_in(&node, "bob");
+    let id = bob.chat_of_notices();
+    let chat = format!("/v1/channels/{id}");
+    let row = |person: &mut Person| {
+        person.get("/v1/channels")["channels"].as_array()?.iter().find(|row| row["id"] == id).cloned()
+    };
+    let code = code_of(text(&alice.must("POST", "/v1/admin/people/bob/reset", proof())["path"]));
+    wait("it is unread, and not a request", || row(&mut bob).filter(|row| row["unread"] == 1));
+    assert_eq!(bob.get(&format!("/v1/users?ids={NOTIFIER}"))["users"][0]["display_name"], "Server notices");
+
+    let login = alice.must("POST", "/v1/password/reset", json!({"code": code, "password": PASSWORD}));
+    let mut intruder = Person::connect(&node.websocket(), text(&login["access_token"]));
+    let seq = intruder.get(&chat)["head"].take();
+    assert_eq!(intruder.status("DELETE", &format!("{chat}/messages/{seq}"), Value::Null), 403);
+    assert_eq!(intruder.status("PUT", &format!("/v1/me/blocks/{NOTIFIER}"), Value::Null), 404);
+    intruder.must("PATCH", &format!("{chat}/flags"), json!({"archived": true}));
+
+    user(&node, &["reset", "bob"]);
+    let mut bob = Person::log_in(&node, "bob");
+    let notices = bob.notices();
+    assert!(
+        notices[0].starts_with("The admin `@alice`") && notices[1].starts_with("The operator"),
+        "{notices:?}"
+    );
+    assert!(!row(&mut bob).expect("it is listed").to_string().contains(r#""archived":true"#));
+}
