@@ -53,3 +53,22 @@ fn the_owner_learns_who_has_made_a_reset_link_and_its_user_cannot_hide_that() {
     );
     assert!(!row(&mut bob).expect("it is listed").to_string().contains(r#""archived":true"#));
 }
+
+#[test]
+fn the_staff_is_told_of_reports_about_others_but_not_of_each_in_a_flood() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (node, mut alice) = start(dir.path(), "");
+    let [mut mona, mut bob] = ["mona", "bob"].map(|name| Person::log_in(&node, name));
+    user(&node, &["role", "mona", "moderator"]);
+    let bot = mona.must("POST", "/v1/bots", json!({"name": "tides"}));
+    for reported in [&mona.id, text(&bot["id"])] {
+        bob.must("POST", "/v1/reports", json!({"user": reported, "reason": "spam"}));
+    }
+    assert_eq!([&mut alice, &mut mona, &mut bob].map(|it| it.notices().len()), [1, 0, 0]);
+
+    for report in alice.get("/v1/admin/reports")["reports"].as_array().expect("a list") {
+        user(&node, &["reports", "--close", text(&report["id"])]);
+    }
+    mona.must("POST", "/v1/reports", json!({"user": bob.id, "reason": "spam"}));
+    assert_eq!([&mut alice, &mut mona, &mut bob].map(|it| it.notices().len()), [2, 1, 0]);
+}

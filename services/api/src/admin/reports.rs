@@ -15,7 +15,7 @@ use throng_wire::frame::{EraseMessages, FindSent};
 use throng_wire::{ChannelId, Code, ContentState, EventKind, Seq, UserId};
 use utoipa::ToSchema;
 
-use super::{Position, Staff, checked_ascii, surplus, word};
+use super::{Position, Staff, checked_ascii, notices, surplus, word};
 use crate::app::App;
 use crate::app::caller::Caller;
 use crate::app::counters::Change;
@@ -120,7 +120,7 @@ struct Filed {
 
 /// Report a person, or some of their messages
 ///
-/// The moderators of the server see the report with your name. If you have no account, your backend gets it instead. A reported
+/// The moderators of the server are notified, and see the report with your name. If you have no account, your backend gets it instead. A reported
 /// member is not told.
 #[utoipa::path(post, path = "/v1/reports", tag = "people", responses(
     (status = 202, description = "The report is about the only admin, so only the operator sees it.", body = Filed),
@@ -173,7 +173,9 @@ pub(super) async fn file_report(
     if queue != Queue::Moderators {
         return Ok(StatusCode::NO_CONTENT.into_response());
     }
-    Ok(match store.rank(user).await? == ServerRole::Member || store.has_other_staff(user).await? {
+    let staff = store.other_staff(user).await?;
+    notices::announce_report(app, &staff, user).await;
+    Ok(match store.rank(user).await? == ServerRole::Member || !staff.is_empty() {
         true => StatusCode::NO_CONTENT.into_response(),
         false => (StatusCode::ACCEPTED, Json(Filed { only_for_operator: true })).into_response(),
     })

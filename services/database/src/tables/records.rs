@@ -177,10 +177,13 @@ impl Store {
         Ok(())
     }
 
-    /// Deletes the reports, log entries and records of erasures that have expired.
+    /// Deletes the reports about erased people, log entries and records of erasures that have expired.
     pub async fn delete_old_records(&self, epoch: Epoch) -> Result<(), sqlx::Error> {
         let tables = [
-            ("DELETE FROM reports WHERE id < $1", REPORT_LIFE),
+            (
+                "DELETE FROM reports WHERE id < $1 AND queue = -1 AND user_id IN (SELECT user_id FROM erasures WHERE tenant = 0)",
+                REPORT_LIFE,
+            ),
             ("DELETE FROM admin_log WHERE id < $1", ADMIN_LOG_LIFE),
         ];
         for (old, life) in tables {
@@ -218,7 +221,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn reports_are_deleted_after_90_days_and_entries_of_the_log_after_400() {
+    async fn only_reports_about_erased_people_are_deleted_after_90_days_and_entries_of_the_log_after_400() {
         let dir = tempfile::tempdir().expect("a directory");
         let store = Store::new(&Database::File(dir.path().join("db"))).expect("a database");
         store.migrate().await.expect("created");
@@ -239,6 +242,11 @@ mod tests {
         store.add_report(Queue::Moderators, user, user, "new", "").await.expect("inserted");
         store.log(user, "", user, "new").await.expect("inserted");
 
+        store.delete_old_records(Epoch(1)).await.expect("deleted");
+        let reports = store.reports(Queue::Moderators, "", UserId::NIL, 10).await.expect("readable");
+        assert_eq!(reports.len(), 3);
+        store.begin_bare_erasure((Tenant(1), user), Epoch(1)).await.expect("begun");
+        sql!("UPDATE erasures SET tenant = 0").execute(&store.0).await.expect("as if it had an account");
         store.delete_old_records(Epoch(1)).await.expect("deleted");
         let reports = store.reports(Queue::Moderators, "", UserId::NIL, 10).await.expect("readable");
         assert_eq!(Vec::from_iter(reports.into_iter().map(|it| it.comment)), ["nearly expired", "new"]);

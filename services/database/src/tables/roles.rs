@@ -8,6 +8,7 @@ use utoipa::ToSchema;
 
 use super::links;
 use super::parameters::sql;
+use crate::limits::STAFF_NOTIFIED_MAX;
 use crate::{Store, number, parsed};
 
 /// What an account may do to the server. A moderator handles reports, and disables and erases members. An admin may do
@@ -70,10 +71,16 @@ impl Store {
         number(&count.fetch_one(&self.0).await?, 0)
     }
 
-    /// Whether a moderator or an admin other than this user can log in.
-    pub async fn has_other_staff(&self, user: UserId) -> Result<bool, sqlx::Error> {
-        let other = "SELECT name FROM accounts WHERE role > 0 AND disabled_ms = 0 AND user_id <> $1 LIMIT 1";
-        Ok(sql!(other, user).fetch_optional(&self.0).await?.is_some())
+    /// Returns the moderators and admins other than this user who can log in, moderators first.
+    pub async fn other_staff(&self, user: UserId) -> Result<Vec<UserId>, sqlx::Error> {
+        let others = "SELECT user_id FROM accounts WHERE role > 0 AND disabled_ms = 0 AND user_id <> $1 \
+                      ORDER BY role, created_ms LIMIT $2";
+        sql!(others, user, STAFF_NOTIFIED_MAX)
+            .fetch_all(&self.0)
+            .await?
+            .iter()
+            .map(|row| parsed(row, 0))
+            .collect()
     }
 
     /// `None` if no administrator has chosen.
