@@ -18,7 +18,7 @@ pub(crate) enum UserCommand {
     },
     #[command(flatten)]
     Admin(AdminCommand),
-    /// Give an account a new random password, print it, and log out the account everywhere.
+    /// Give an account a new random password, and print it. Its logins, its bots' keys and its incoming webhooks end.
     Password(PasswordArgs),
     /// Close the sessions of a user and revoke all tokens issued until now. The user can log in again.
     Logout(LogoutArgs),
@@ -77,7 +77,7 @@ pub(crate) enum AdminCommand {
     },
     /// Remove the second factor of a person who has lost both their app and their recovery codes.
     RemoveSecondFactor(AccountArgs),
-    /// End the keys of an account's bots, and its incoming webhooks. A new password alone does not.
+    /// End the keys of an account's bots, and its incoming webhooks.
     EndPrograms(AccountArgs),
     /// Print a link to a ZIP archive with all that a person has sent. It works once, within five minutes.
     Export(AccountArgs),

@@ -86,32 +86,31 @@ fn what_a_token_creates_without_the_password_ends_with_its_login() {
 }
 
 #[test]
-fn what_was_made_with_the_password_outlasts_the_login_and_a_new_password_can_end_it() {
+fn what_was_made_with_the_password_outlasts_the_login_and_ends_with_the_password_unless_it_is_kept() {
     let dir = tempfile::tempdir().expect("a directory");
     let (node, _) = start(dir.path(), "");
-    for (name, is_reset, end_programs) in [("ann", false, false), ("ben", false, true), ("cem", true, true)] {
+    for name in ["keeps", "changes", "resets", "asks"] {
         let (mut first, made) = create(&node, name, 6, true);
         first.must("POST", "/v1/logout", Value::Null);
         let working = || Vec::from_iter(made.iter().map(|it| works(&node, it)));
         assert_eq!(working(), [true, true, false, true, true, true]);
 
         let mut owner = Person::log_in(&node, name);
-        if is_reset {
-            let code = operate(&node, &["reset", name]);
-            assert_eq!(owner.must("POST", "/v1/links/inspect", json!({"code": code}))["program_keys"], 2);
-            owner.must(
-                "POST",
-                "/v1/password/reset",
-                json!({"code": code, "password": PASSWORD, "end_programs": true}),
-            );
-        } else {
-            owner.must(
-                "POST",
-                "/v1/me/password",
-                json!({"password": PASSWORD, "new_password": PASSWORD, "end_programs": end_programs}),
-            );
+        let mut change = json!({"password": PASSWORD, "new_password": PASSWORD});
+        let is_kept = name == "keeps";
+        if is_kept {
+            change["end_programs"] = false.into();
         }
-        assert_eq!(working(), [false, false, false, !end_programs, !end_programs, false], "{name}");
+        match name {
+            "resets" => {
+                let code = operate(&node, &["reset", name]);
+                assert_eq!(owner.must("POST", "/v1/links/inspect", json!({"code": code}))["program_keys"], 2);
+                owner.must("POST", "/v1/password/reset", json!({"code": code, "password": PASSWORD}));
+            }
+            "asks" => drop(operate(&node, &["password", name])),
+            _ => drop(owner.must("POST", "/v1/me/password", change)),
+        }
+        assert_eq!(working(), [false, false, false, is_kept, is_kept, false], "{name}");
         operate(&node, &["end-programs", name]);
         assert_eq!(working(), [false; 6]);
     }

@@ -224,8 +224,8 @@ pub(crate) struct PasswordChange {
     /// 8 to 256 characters. Common passwords are refused.
     #[schema(format = "new-password")]
     new_password: String,
-    /// Also end the keys of your bots, and your incoming webhooks. Choose this if someone else may have known the old password.
-    #[serde(default)]
+    /// Whether the keys of your bots and your incoming webhooks end too. True by default.
+    #[serde(default = "ends_programs")]
     end_programs: bool,
 }
 
@@ -282,8 +282,8 @@ pub(crate) struct PasswordReset {
     /// 8 to 256 characters. Common passwords are refused.
     #[schema(format = "new-password")]
     password: String,
-    /// Also end the keys of your bots, and your incoming webhooks. Choose this if someone else may have known the old password.
-    #[serde(default)]
+    /// Whether the keys of your bots and your incoming webhooks end too. True by default.
+    #[serde(default = "ends_programs")]
     end_programs: bool,
     #[schema(format = "display-name")]
     device_name: Option<String>,
@@ -336,8 +336,13 @@ pub(crate) async fn reset_password(
     .await
 }
 
+/// Anyone who knew the old password may have made keys with it.
+fn ends_programs() -> bool {
+    true
+}
+
 /// Completes a change of the password.
-async fn lock_out(app: &App, user: UserId, ends_programs: bool) -> Result<(), Problem> {
+async fn lock_out(app: &Arc<App>, user: UserId, ends_programs: bool) -> Result<(), Problem> {
     let failure = |rest| Problem::new(Code::UNAVAILABLE, format!("The password has changed, but {rest}."));
     if ends_programs {
         app.end_programs(user)

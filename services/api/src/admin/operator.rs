@@ -159,7 +159,7 @@ impl Operator {
         self.run(async move |app| user_named(&app, &Name::parse(&name)?).await).await
     }
 
-    /// Replaces the password of an account, and ends all its logins.
+    /// Replaces the password of an account, and ends all its logins, the keys of its bots and its incoming webhooks.
     pub async fn set_password(&self, name: String, password: String) -> Result<(), OperatorError> {
         self.run(async move |app| {
             app.admit_password()?;
@@ -183,6 +183,7 @@ impl Operator {
             app.record(UserId::NIL, "password", user, "").await?;
             app.store().await?.reset_password(user, &hash, None).await?;
             app.end_all_logins(ACCOUNTS_TENANT, user).await?;
+            app.end_programs(user).await?;
             // This also brings up the earlier notices. The recovery of an account must not depend on one more shard.
             let text = "The operator has given your account a new password.".to_owned();
             let _ = admin::notices::notify(&app, user, None, text).await;
