@@ -211,6 +211,13 @@ pub(super) fn erasure_by_a_backend(node: &Node, alice: &mut Person) {
         assert_eq!(shop.status("GET", erasure, Value::Null), 404);
         assert_eq!(shop.status("POST", erasure, Value::Null), 202);
     }
+    own.must("PUT", "/v1/service/users/sub:cem", json!({"display_name": "Cem"}));
+    let others = ["cem", "annn"].map(|subject| format!("/v1/service/users/sub:{subject}/erasure"));
+    others.iter().for_each(|path| drop(own.must("POST", path, Value::Null)));
+    let found = others.map(|path| {
+        wait("the result", || Some(own.get(&path)).filter(|it| it["state"] == "erased"))["found"].take()
+    });
+    assert_eq!(json!(found), json!([null, false]), "one has only a profile, and the other is a mistake");
     for shop in [&mut own, &mut first] {
         wait("it has finished", || {
             (shop.get(erasure) == json!({"state": "erased", "held": []})).then_some(())

@@ -108,6 +108,7 @@ fn migrator() -> Migrator {
         ("integrations", include_str!("../migrations/6-integrations.sql")),
         ("administration", include_str!("../migrations/7-administration.sql")),
         ("certificates", include_str!("../migrations/8-certificates.sql")),
+        ("empty erasures", include_str!("../migrations/9-empty-erasures.sql")),
     ];
     let steps = (1..).zip(steps).map(|(number, (name, sql))| {
         Migration::new(number, name.into(), MigrationType::Simple, sql.into_sql_str(), false)

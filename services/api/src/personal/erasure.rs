@@ -89,6 +89,9 @@ pub(crate) struct ErasureState {
     state: ErasureStage,
     /// The channels in which a legal hold keeps the user's messages. They are erased when it ends.
     held: Vec<String>,
+    /// False if it has finished, and this id had no chat, profile or settings. Otherwise it is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    found: Option<bool>,
 }
 
 /// Erase one of your users
@@ -136,7 +139,8 @@ pub(crate) async fn show_erasure(
         ErasureStage::Erasing
     };
     let held = store.held_channels(of).await?;
-    Ok(Json(ErasureState { state, held: held.iter().map(ChannelId::to_string).collect() }))
+    let found = store.found_nothing(of).await?.then_some(false);
+    Ok(Json(ErasureState { state, found, held: held.iter().map(ChannelId::to_string).collect() }))
 }
 
 pub(crate) async fn take_turn(app: &Arc<App>, job: Erasure) -> Result<(), Problem> {

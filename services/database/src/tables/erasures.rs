@@ -70,7 +70,7 @@ impl Store {
         if tenant == ACCOUNTS_TENANT {
             sql!("DELETE FROM reports WHERE queue = -1 AND user_id = $1", user).execute(&self.0).await?;
         }
-        let job = "INSERT INTO erasures (tenant, user_id, stage, scan, epoch, due_ms) VALUES ($1, $2, 0, '', $3, $4) \
+        let job = "INSERT INTO erasures (tenant, user_id, stage, scan, epoch, due_ms, is_empty) VALUES ($1, $2, 0, '', $3, $4, 1) \
                    ON CONFLICT (tenant, user_id) DO UPDATE SET stage = 0, due_ms = $4 WHERE erasures.stage = 2";
         sql!(job, tenant, user, epoch, now()).execute(&self.0).await.map(|_| true)
     }
@@ -79,6 +79,14 @@ impl Store {
     pub async fn is_erased(&self, (tenant, user): (Tenant, UserId)) -> Result<Option<bool>, sqlx::Error> {
         let stage = sql!("SELECT stage FROM erasures WHERE tenant = $1 AND user_id = $2", tenant, user);
         stage.fetch_optional(&self.0).await?.map(|row| Ok(row.try_get::<i64, _>(0)? == FINISHED)).transpose()
+    }
+
+    /// Whether an erasure has finished without finding a chat, a profile or settings.
+    pub async fn found_nothing(&self, (tenant, user): (Tenant, UserId)) -> Result<bool, sqlx::Error> {
+        // A node of 0.1 lists the channels, but leaves the column as it is.
+        let empty = "SELECT stage FROM erasures WHERE tenant = $1 AND user_id = $2 AND stage = $3 AND is_empty = 1 \
+                     AND NOT EXISTS (SELECT 1 FROM erasure_channels WHERE tenant = $1 AND user_id = $2)";
+        Ok(sql!(empty, tenant, user, FINISHED).fetch_optional(&self.0).await?.is_some())
     }
 
     /// Takes the erasure that has waited longest. One that has finished or is from before a restore begins again.
@@ -186,6 +194,10 @@ impl Store {
             anonymize(&mut changes, user).await?; // a request may have been in flight at the beginning
         }
         for statement in [
+            "UPDATE erasures SET is_empty = 0 WHERE tenant = $1 AND user_id = $2 \
+             AND (EXISTS (SELECT 1 FROM erasure_channels WHERE tenant = $1 AND user_id = $2) \
+             OR EXISTS (SELECT 1 FROM backend_users WHERE tenant = $1 AND user_id = $2) \
+             OR EXISTS (SELECT 1 FROM preferences WHERE tenant = $1 AND user_id = $2))",
             "DELETE FROM backend_users WHERE tenant = $1 AND user_id = $2",
             "DELETE FROM preferences WHERE tenant = $1 AND user_id = $2",
             "DELETE FROM reports WHERE queue = $1 AND user_id = $2",
