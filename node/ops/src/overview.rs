@@ -278,7 +278,7 @@ pub struct Sample {
     /// Milliseconds in the ten stages, in their order.
     pub ms: [f32; 10],
     /// The label of the error code, if the message was refused. Absent otherwise.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub refusal: Option<String>,
 }
 

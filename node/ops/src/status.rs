@@ -26,13 +26,10 @@ pub struct Status {
     /// Id of the cluster, hexadecimal.
     pub cluster: String,
     /// Its history epoch. Each restore draws a new one.
-    #[serde(default)]
     pub epoch: u64,
     /// The program that the process runs.
-    #[serde(default)]
     pub build: Build,
     /// Whether the program is the quick build, which is only partly optimised.
-    #[serde(default)]
     pub is_quick_build: bool,
     /// Resident memory of the process, bytes.
     pub resident_bytes: u64,
@@ -43,58 +40,43 @@ pub struct Status {
     /// Clients refused since the start of the process, by reason.
     pub denials: BTreeMap<String, u64>,
     /// Sessions that have ended since the start of the process, by the label of their close code or [`LOST`].
-    #[serde(default)]
     pub closes: BTreeMap<String, u64>,
     /// Messages acknowledged since the start of the process.
-    #[serde(default)]
     pub acked_sends: u64,
     /// Messages refused since the start of the process, by the label of their error code.
-    #[serde(default)]
     pub send_refusals: BTreeMap<String, u64>,
     /// Failure domain of the node. Empty if unknown.
-    #[serde(default)]
     pub zone: String,
     /// The use of processor, memory, disk and links.
-    #[serde(default)]
     pub resources: Resources,
     /// Whether the node is moving its clients to other gateways.
     pub is_draining: bool,
     /// Whether it has reached no other node for some time. A gateway then drains.
-    #[serde(default)]
     pub is_cut_off: bool,
     /// A leader that the gateway cannot reach, although other nodes follow it.
-    #[serde(default)]
     pub missed_leader: Option<u64>,
     /// Whether the gateway reaches the leader of some shard, or did a moment ago. `None` without a gateway, and from a node
     /// of version 0.1.
-    #[serde(default)]
     pub reaches_leader: Option<bool>,
     /// Default destinations of a drain.
-    #[serde(default)]
     pub drain_endpoints: Vec<String>,
     /// All gateways that this process knows, by their numbers.
-    #[serde(default)]
     pub gateways: Vec<GatewayView>,
     /// Highest number of replicas among the shards with a replica here.
     pub voters: usize,
     /// The certificate for peer links. Without one, the links are unencrypted.
     pub peer_certificate: Option<CertificateView>,
     /// The certificates for clients: of each domain, or else `tls_cert`. A missing one has no time left.
-    #[serde(default)]
     pub public_certificates: Vec<CertificateView>,
     /// Requests refused by the operations port, by reason.
-    #[serde(default)]
     pub refused_requests: BTreeMap<String, u64>,
     /// Unknown messages received from newer nodes and gateways since the start of the process.
-    #[serde(default)]
     pub unknown_messages: u64,
     /// The roles router and storage, if this process has them.
     pub router: Option<RouterView>,
     /// Push notifications, if this process sends them.
-    #[serde(default)]
     pub push: Option<PushView>,
     /// Traces, if this process sends them.
-    #[serde(default)]
     pub traces: Option<TracesView>,
     /// Results of scrubs.
     pub scrub: Option<ScrubView>,
@@ -103,19 +85,14 @@ pub struct Status {
     /// Size of the log on disk.
     pub log: Option<LogView>,
     /// How the state store's cache serves reads of history. `None` without the storage role or without recording.
-    #[serde(default)]
     pub block_cache: Option<BlockCacheView>,
     /// The database of accounts, if this process uses one.
-    #[serde(default)]
     pub database: Option<DatabaseView>,
     /// Id of the database of accounts that this process has used.
-    #[serde(default)]
     pub database_id: Option<String>,
     /// The components of this process, and why they fail.
-    #[serde(default)]
     pub health: Health,
     /// The present time.
-    #[serde(default)]
     pub clock: ClockView,
 }
 
@@ -308,7 +285,6 @@ pub struct RouterView {
     /// Number of shards with a replica here but no known leader.
     pub leaderless: usize,
     /// Those of them that are not just changing their leader.
-    #[serde(default)]
     pub unavailable: usize,
     /// Number of shards with a replica here.
     pub replicas: usize,
@@ -327,7 +303,6 @@ pub struct RouterView {
     /// For each shard: leader (0 = unknown), term, and newest entry applied here.
     pub shard_leader_term_applied: Vec<(u64, u64, u64)>,
     /// For each shard: entries that its slowest replica has not confirmed. 0 unless this node is the leader.
-    #[serde(default)]
     pub shard_lag: Vec<u64>,
     /// Nodes with an established link.
     pub links_up: Vec<u64>,
@@ -346,7 +321,6 @@ pub struct RouterView {
     /// Changes of presence sent to gateways since the start of the process. A user who reconnects in time causes none.
     pub presence_changes: u64,
     /// Requests that the budgets of users have refused, by budget.
-    #[serde(default)]
     pub budget_refusals: BTreeMap<String, u64>,
     /// Events stored in channels whose shard this node leads, since the start.
     pub events: u64,
@@ -361,9 +335,8 @@ pub struct RouterView {
     /// The Raft groups on this node.
     pub store: StoreView,
     /// The Raft groups with a replica here, in ascending order. `None` from a node of version 0.1.
-    #[serde(default)]
     pub groups: Option<Vec<GroupView>>,
-    /// Whether a write to the log has been pending for seconds.
+    /// Whether a write to the log has been pending for seconds. A node of version 0.1 leaves it out.
     #[serde(default)]
     pub is_stalled: bool,
 }

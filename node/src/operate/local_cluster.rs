@@ -24,10 +24,8 @@ pub(crate) struct LocalCluster {
     pub(crate) shards: Option<u32>,
     /// Whether all founding nodes have been ready at least once. After that, a node without data is not started: it has
     /// left the cluster, or it has lost entries that it acknowledged.
-    #[serde(default)]
     pub(crate) is_founded: bool,
     /// The file with the settings of the last start. A node that joins needs them too, above all the database.
-    #[serde(default)]
     pub(crate) config: Option<PathBuf>,
     /// All nodes that were ever created here. The metadata of the cluster lists the current members ([`ClusterView`]).
     pub(crate) nodes: Vec<LocalNode>,
@@ -45,10 +43,8 @@ pub(crate) struct LocalNode {
     /// Address for operations.
     pub(crate) ops: SocketAddr,
     /// Whether it joined the running cluster. Founding nodes did not.
-    #[serde(default)]
     pub(crate) joined: bool,
     /// Failure domain. Empty if unknown.
-    #[serde(default)]
     pub(crate) zone: String,
 }
 

@@ -35,7 +35,6 @@ pub(super) const QUANTITIES: [Stage; 19] = [
 
 /// The measurements of one interval.
 #[derive(Debug, Default, Serialize, Deserialize)]
-#[serde(default)]
 pub(super) struct Slot {
     /// In the order of [`QUANTITIES`].
     pub(super) latencies: [Buckets; QUANTITIES.len()],

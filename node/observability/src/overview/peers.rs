@@ -105,7 +105,7 @@ enum Problem {
     TimedOut,
     #[error("cannot be reached ({0})")]
     Unreachable(io::ErrorKind),
-    #[error("does not return a report; it may run an older version")]
+    #[error("does not return a report")]
     Malformed,
     #[error("refuses the token of this node; all processes need the same ops.token")]
     Token,

@@ -1,5 +1,5 @@
-//! `GET /overview/node?minutes=N`: what one node knows about itself. Nodes of different versions exchange it, so absent
-//! fields have defaults.
+//! `GET /overview/node?minutes=N`: what one node knows about itself. Nodes of different versions exchange it, so a field
+//! that version 0.1 lacks is optional or has a default.
 
 use std::collections::BTreeMap;
 use std::ops::{AddAssign, RangeInclusive};
@@ -13,7 +13,6 @@ use crate::probe_results::Summary;
 
 /// The history and the state of one node.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-#[serde(default)]
 pub(super) struct Report {
     pub(super) cluster: String,
     pub(super) node: u64,
@@ -34,6 +33,7 @@ pub(super) struct Report {
     pub(super) resources: Resources,
     pub(super) disk_bytes_per_day: Option<u64>,
     /// Whether it refuses writes for lack of space.
+    #[serde(default)]
     pub(super) is_disk_full: bool,
     /// Seconds until the peer certificate expires, if there is one.
     pub(super) certificate_seconds: Option<u64>,
@@ -56,6 +56,7 @@ pub(super) struct Report {
     /// A node that leads a shard, but that the gateway of this one has not reached for some seconds.
     pub(super) unreached_leader: Option<u64>,
     /// Whether it is a separate gateway that reaches the leader of no shard, although it has had time to connect.
+    #[serde(default)]
     pub(super) reaches_no_leader: bool,
     /// What its probes have seen, by the id of the probed node.
     pub(super) probes: BTreeMap<u64, Summary>,
@@ -76,6 +77,7 @@ pub(super) struct Report {
     pub(super) closes_yesterday: Option<BTreeMap<String, u64>>,
     pub(super) samples: Vec<Sample>,
     /// Probes of other nodes that missed the objective here.
+    #[serde(default)]
     pub(super) slow_probes: Vec<Sample>,
     pub(super) clients: Vec<Client>,
     /// Users with a late sample in the last 5 minutes.
@@ -95,7 +97,6 @@ pub(super) struct LastRun {
 
 /// The latest status of the router loop.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-#[serde(default)]
 pub(super) struct RouterReport {
     /// Whether the loop has failed to answer since then.
     pub(super) is_hanging: bool,
@@ -117,7 +118,6 @@ pub(super) struct LostLead {
 
 /// A shard as one node sees it.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-#[serde(default)]
 pub(super) struct ShardReport {
     /// 0 = unknown.
     pub(super) leader: u64,
@@ -131,7 +131,6 @@ pub(super) struct ShardReport {
 
 /// A few seconds of a node, for the diagnosis.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
-#[serde(default)]
 pub(super) struct Beat {
     pub(super) unix_ms: u64,
     pub(super) counts: Counts,
@@ -141,12 +140,12 @@ pub(super) struct Beat {
     pub(super) syncs: Delays,
     /// Timers of the loops.
     pub(super) timers: Delays,
+    #[serde(default)]
     pub(super) is_disk_full: bool,
 }
 
 /// Outcomes of messages.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default)]
 pub(super) struct Counts {
     /// Acknowledged messages, including the late ones.
     pub(super) messages: u64,
@@ -154,8 +153,10 @@ pub(super) struct Counts {
     /// Messages refused through the server's fault, each counted at its first attempt.
     pub(super) refused: u64,
     /// Later attempts that were refused too.
+    #[serde(default)]
     pub(super) refused_again: u64,
     /// Acknowledged messages that were refused before.
+    #[serde(default)]
     pub(super) retried: u64,
 }
 
@@ -198,7 +199,6 @@ impl AddAssign for Counts {
 
 /// Attempts to log in or to confirm a password.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
-#[serde(default)]
 pub(super) struct Logins {
     pub(super) accepted: u64,
     pub(super) failed: u64,
@@ -213,7 +213,6 @@ impl AddAssign for Logins {
 
 /// The use of processors in an interval. All fields are seconds.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
-#[serde(default)]
 pub(super) struct Usage {
     /// Length of the interval.
     pub(super) seconds: f32,
@@ -240,7 +239,6 @@ impl AddAssign for Usage {
 
 /// The long durations of a histogram.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
-#[serde(default)]
 pub(super) struct Delays {
     /// Sum of those over [`Self::LONG_MS`].
     pub(super) seconds: f32,
