@@ -5,3 +5,4 @@ pub(crate) mod peer_certificates;
 pub(crate) mod public;
 pub(crate) mod reader;
 pub(crate) mod shared_keys;
+pub(crate) mod token_key;

@@ -98,6 +98,9 @@ pub(crate) fn start(args: &ClusterStartArgs) -> Result<(), Failure> {
         cluster.config = config;
         save(&args.data_dir.join(CLUSTER_FILE), &cluster)?;
     }
+    if cluster.is_founded {
+        crate::keys::token_key::require_for_data(&args.data_dir.join("keys"))?;
+    }
     throng_tokens::load_or_make_key(&args.data_dir.join("keys"))?;
     crate::keys::certificate::paths(None, &args.data_dir.join("keys"))?;
     cluster.refresh_certificates(&args.data_dir)?;

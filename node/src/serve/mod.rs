@@ -28,8 +28,7 @@ use throng_router::{RouterStatus, ShardStatus};
 use throng_runtime::latency::services;
 use throng_runtime::tls::PeerTls;
 use throng_runtime::{Backend, ListenOptions, listen, noteln, raise_nofile_limit};
-use throng_tokens::keyring::Half;
-use throng_tokens::{KEY_FILE, Tokens};
+use throng_tokens::Tokens;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
 use self::maintenance::replacement::Replacement;
@@ -48,6 +47,7 @@ use self::start::links::Remote;
 use self::start::{former, issuers, join, links, logging, peer_tls};
 use crate::cli::ServeArgs;
 use crate::error::Failure;
+use crate::keys::token_key;
 use crate::random::random_u64;
 use crate::settings::config::{Config, File};
 use crate::settings::given::{Given, environment};
@@ -278,7 +278,6 @@ impl Node {
         ops: SocketAddr,
         chat_app: StaticFiles,
     ) -> Result<Self, Failure> {
-        let is_key_lost = config.data_dir.join("FORMAT").exists() && !config.keys.join(KEY_FILE).exists();
         // A gateway that waits for a router must refuse connections, so it binds its ports afterwards.
         let discovered = if config.router { None } else { Some(join::discover(config, tls.as_ref()).await?) };
         // Bind the ports before touching the data directory and the keys, so that an early failure changes nothing.
@@ -289,7 +288,7 @@ impl Node {
         let config = &*config;
         let own = router.as_ref().map(|router| (router.facts().clone(), links::other_nodes(config)));
         let (cluster, remote) = own.or(discovered).expect("a node has a router or has found one");
-        let half = ensure_key(config, is_key_lost)?;
+        let half = token_key::usable_half(config)?;
         let claim = claim::settle(config, cluster.history()).await;
         let claim = claim.inspect_err(|_| router.take().into_iter().for_each(RouterRole::stop))?;
         let tokens = Arc::new(Tokens::load_half(&config.keys, config.tokens.clone(), half)?);
@@ -583,30 +582,6 @@ fn place(websocket: SocketAddr, keys: &Path) -> Option<String> {
         other => place += &format!(" --data-dir {other}"),
     }
     Some(place)
-}
-
-/// Creates the token key on a node with the router role. Other processes must have a copy of it, or of its public half.
-fn ensure_key(config: &Config, is_key_lost: bool) -> Result<Half, Failure> {
-    if crate::keys::public::half(config) == Half::Public {
-        return match config.discovery.requires_ticket {
-            true => {
-                Err(Failure::Config(format!("discovery.require_ticket needs {KEY_FILE} to check tickets")))
-            }
-            false => Ok(Half::Public),
-        };
-    }
-    let key = match config.router {
-        true => throng_tokens::load_or_make_key(&config.keys)?,
-        false => throng_tokens::existing_key(&config.keys)?,
-    };
-    if is_key_lost {
-        tracing::warn!(
-            key = %key.display(),
-            "created a new token key for existing data, so tokens issued earlier are refused (TOKEN_INVALID). To accept \
-             them again, restore the old key file and restart"
-        );
-    }
-    Ok(Half::Private)
 }
 
 fn start_interval_log(

@@ -291,6 +291,10 @@ impl Staging {
     fn start(&self, epoch: u64) -> Result<()> {
         self.prepared(epoch)?;
         let data_dir = &self.to.data_dir;
+        // A node with data creates no key. In a repeated start, the keys may have been moved already.
+        if !self.dir.join(STARTING).exists() {
+            throng_tokens::load_or_make_key(&self.to.keys)?;
+        }
         File::create(self.dir.join(STARTING))?;
         let names = fs::read_dir(&self.dir)?.map(|entry| Ok(entry?.file_name()));
         let mut names = names.collect::<io::Result<Vec<_>>>()?;

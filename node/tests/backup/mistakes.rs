@@ -134,7 +134,7 @@ fn a_restored_cluster_takes_neither_the_database_nor_a_node_of_the_old_one() {
     let address = rig::own_address();
     let join = |other: &Node| {
         let mut command = rig::serve_with(&joined, &[("--peer-listen", &address)]);
-        command.args(["--exit-with-parent", "--join", &other.peer()]);
+        command.args(["--exit-with-parent", "--join", &other.peer()]).arg("--keys").arg(node.keys());
         command
     };
     Node::spawn(join(&node), &joined, dir.path()).kill();

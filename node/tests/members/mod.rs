@@ -169,7 +169,11 @@ fn refused_membership_changes_are_explained() {
     let data = dir.path().join("two");
     let start = |peer: &str, flags: &[&str]| {
         let mut command = serve_with(&data, &[("--peer-listen", peer)]);
-        run(command.args(["--exit-with-parent", "--join", &one.peer]).args(flags))
+        run(command
+            .args(["--exit-with-parent", "--join", &one.peer])
+            .arg("--keys")
+            .arg(one.node.keys())
+            .args(flags))
     };
     assert_refused(&start(&own_address(), &["--node-id", "1"]), 2, &["node 1 is running at"]);
     assert_refused(&start(LOOPBACK, &[]), 2, &["join needs a peer_listen address"]);

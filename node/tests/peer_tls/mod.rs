@@ -168,6 +168,7 @@ fn a_removed_node_is_refused_in_every_role_and_rejoins_with_a_new_certificate() 
     let join = |member: &str| {
         let mut command = rig::serve_with(&pair.path(member), &[("--peer-listen", &pair.addresses[1])]);
         command.args(["--exit-with-parent", "--join", &pair.addresses[0]]).args(certified(&keys, member));
+        command.arg("--keys").arg(one.keys());
         command
     };
     assert_refused(&rig::run(&mut join("node-2")), 2, &["node 2 has left", "certificate with a new number"]);

@@ -8,15 +8,15 @@ use rustix::fs::{Access, access};
 use rustix::io::Errno;
 use throng_database::Database;
 use throng_gateway::tls::Certificate;
-use throng_runtime::noteln;
 use throng_storage::Format;
-use throng_tokens::{KEY_FILE, Tokens};
+use throng_tokens::Tokens;
 use throng_wire::{ClusterId, History};
 
 use super::http::database;
 use super::{claim, push, unused_accounts};
 use crate::error::Failure;
 use crate::keys::certificate::{DEV_CERT_FILE, DEV_KEY_FILE};
+use crate::keys::token_key;
 use crate::serve::maintenance::search;
 use crate::serve::start::join::{JOIN_FILE, join_id};
 use crate::settings::accounts::DATABASE_FILE;
@@ -55,7 +55,7 @@ pub(super) fn check_rights(config: &Config) -> Result<(), Failure> {
     if let Database::File(file) = database(config) {
         check_file(&file, WRITABLE)?;
     }
-    // A start creates the keys that are missing. Complete keys may be on a read-only volume.
+    // A start creates the other keys that are missing. Complete keys may be on a read-only volume.
     check_with_entries(&config.keys, Access::READ_OK)
 }
 
@@ -70,17 +70,10 @@ fn is_own(path: &Path) -> bool {
 
 /// Loads the keys that exist, as a start does.
 fn check_keys(config: &Config) -> Result<(), Failure> {
-    let [token, certificate, key] =
-        [KEY_FILE, DEV_CERT_FILE, DEV_KEY_FILE].map(|name| config.keys.join(name));
-    if token.exists() {
-        Tokens::load(&config.keys, config.tokens.clone())?;
-        throng_tokens::shared_secret(&config.keys)?;
-    } else {
-        noteln!(
-            "warning: {} is missing; a start makes a new key, and then refuses all earlier tokens",
-            token.display()
-        );
-    }
+    let [certificate, key] = [DEV_CERT_FILE, DEV_KEY_FILE].map(|name| config.keys.join(name));
+    token_key::require_for_data(&config.keys)?;
+    Tokens::load(&config.keys, config.tokens.clone())?;
+    throng_tokens::shared_secret(&config.keys)?;
     throng_tokens::not_before::read(&config.keys)?;
     if config.gateway && config.tls.is_none() && certificate.exists() && key.exists() {
         let loaded = Certificate::from_pem_files(&certificate, &key).and_then(|it| it.tcp_config());

@@ -29,6 +29,7 @@ use super::access;
 use super::push::PushRole;
 use super::workers::Workers;
 use crate::error::Failure;
+use crate::keys::token_key;
 use crate::random::{random_id, random_u64};
 use crate::serve::maintenance::{Maintenance, Purger, Schedule, Scrubber, search};
 use crate::serve::start::facts::ClusterFacts;
@@ -95,6 +96,11 @@ impl RouterRole {
         // Before the data directory is touched. No one would answer on it while the node joins.
         drop(bind(config.peer_listen)?);
         let found = format_of(config)?;
+        if found.is_some() {
+            token_key::require_for_data(&config.keys)?;
+        } else if !config.join.is_empty() {
+            token_key::require_for_cluster(config)?; // before it registers
+        }
         // After a conversion, the previous program could no longer take over from a start that fails.
         if let Some(format) = found.as_ref().filter(|format| needs_conversion(&config.data_dir, format)) {
             files::check(config)?;
@@ -104,7 +110,11 @@ impl RouterRole {
         let introduce = |config: &Config, join| introduction(config, tls.as_ref(), [client, Some(ops)], join);
         let register = drawn.map(|join| move |config: &Config| introduce(config, join));
         let mut enrolled = place::find(config, found.as_ref(), tls.as_ref(), former, register)?;
+        if found.is_none() && enrolled.is_some() {
+            token_key::require_for_cluster(config)?;
+        }
         let (opened, found) = open(config, found.as_ref(), &mut enrolled, tls.as_ref())?;
+        throng_tokens::load_or_make_key(&config.keys)?; // at once, because the next start needs it
         let facts = ClusterFacts {
             id: opened.format.cluster,
             shards: opened.format.shards,
