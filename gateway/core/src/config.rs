@@ -70,6 +70,8 @@ pub struct GatewayConfig {
     pub has_websocket: bool,
     /// Whether equal FETCHes of a busy channel share one request to the router.
     pub shares_pages: bool,
+    /// Whether the port is only for this machine, and refuses the requests that [`crate::is_foreign`] finds.
+    pub is_local: bool,
     /// Proxies that are trusted to name the client.
     pub proxies: Proxies,
     /// The tenants in which users who are added to a channel are only invited (SPEC W-CON-1).
@@ -145,6 +147,7 @@ impl Default for GatewayConfig {
             max_age: None,
             has_websocket: true,
             shares_pages: true,
+            is_local: false,
             proxies: Proxies::default(),
             consent: ConsentScope::None,
             rate: None,

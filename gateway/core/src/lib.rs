@@ -68,7 +68,7 @@ pub use gateway::output::Output;
 pub use gateway::placement::{PROBE_TENANT, Placement};
 pub use gateway::service::Requester;
 pub use gateway::upgrade::{PATH, SUBPROTOCOL, is_gateway_path};
-pub use proxies::{Proxies, ProxyHeader, ProxyHeaderError, parse_proxy_header};
+pub use proxies::{Proxies, ProxyHeader, ProxyHeaderError, is_foreign, parse_proxy_header};
 pub use retries::SERVER_FAULTS;
 pub use session::Transport;
 pub use session::phase::{Input, Phase, Step, react};

@@ -1,4 +1,4 @@
-//! Tokens that the HTTP service refuses. Gateways count and report theirs themselves.
+//! Tokens and requests that the HTTP service refuses. Gateways count and report theirs themselves.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
@@ -9,7 +9,7 @@ use throng_gateway_core::{ByDenial, Denial};
 /// Minimum time between two log lines with the same reason.
 const LOG_EVERY: Duration = Duration::from_secs(10);
 
-/// Counts refused tokens by reason.
+/// Counts refusals by reason.
 #[derive(Default)]
 pub struct Refusals {
     counts: ByDenial<AtomicU64>,

@@ -58,6 +58,11 @@ impl Profile {
 }
 
 impl ClientLimits {
+    /// Whether the defaults assume that only this machine reaches the client port, so that it must refuse others.
+    pub(crate) fn is_local(&self, listen: SocketAddr) -> bool {
+        self.profile == Profile::Open && listen.ip().is_loopback() && self.proxies.count() == 0
+    }
+
     /// Returns the limits for one of `loops` gateway loops. The caller sets the fields that are not limits.
     pub(crate) fn of_loop(&self, sessions_max: u32, loops: u32) -> GatewayConfig {
         let mut machine = match self.profile {

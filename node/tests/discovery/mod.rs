@@ -180,10 +180,7 @@ fn a_local_cluster_lists_its_nodes_at_login_but_not_through_a_proxy() {
         assert!((0..3).any(|node| *first == urls(cluster.client(node))), "{first}");
     }
 
-    for header in [("Host", "chat.example"), ("X-Forwarded-For", "192.0.2.1"), ("X-Forwarded-Proto", "https")]
-    {
-        assert_eq!(discover(address, "", "", &[header])["gateways"], json!([]), "{header:?}");
-    }
+    assert_eq!(discover(address, "", "", &[("Host", "proxy")])["gateways"], json!([]));
     // This is what nginx sends by default.
     let mut stream = TcpStream::connect(address).expect("it listens");
     let mut answer = String::new();

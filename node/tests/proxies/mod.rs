@@ -4,6 +4,8 @@ use std::fs;
 use std::io::{Read, Write};
 use std::net::TcpStream;
 
+use throng_rig::http::Client;
+
 use crate::rig::{Node, serve, wait};
 
 /// Sends an upgrade request for a client, as a proxy does, and reads the start of the answer.
@@ -47,5 +49,38 @@ fn behind_a_proxy_limits_apply_to_each_client_and_refusals_are_explained() {
     for reason in ["address_crowded", "origin"] {
         let counted = format!("throng_clients_refused_total{{reason=\"{reason}\"}} 1\n");
         wait("the refusal is counted", || node.metrics().contains(&counted).then_some(()));
+    }
+}
+
+#[test]
+fn a_node_on_loopback_refuses_what_comes_from_elsewhere_unless_it_is_strict() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let get = |address: String, path: &str, token: &str, header: (&str, &str)| {
+        Client::new(address).send("GET", path, token, &[header], "").expect("an answer")
+    };
+    let forwarding =
+        [("X-Forwarded-For", "192.0.2.1"), ("Forwarded", "for=192.0.2.1"), ("X-Real-IP", "192.0.2.1")];
+    let foreign = [&forwarding[..], &[("Host", "chat.example")]].concat();
+    let node = Node::start(dir.path(), &["--shards=1"]);
+    for header in &foreign {
+        let answer = get(node.websocket(), "/", "", *header);
+        assert!(answer.status == 403 && answer.body.contains("[proxies]"), "{header:?}: {}", answer.body);
+        assert_eq!(get(node.websocket(), "/readyz", "", *header).status, 200);
+    }
+    assert_eq!(get(node.websocket(), "/", "", ("Host", "localhost:1")).status, 200);
+    let (_, answer) = upgrade(&node, "192.0.2.1", "");
+    assert!(answer.starts_with("HTTP/1.1 403 ") && answer.contains("[proxies]"), "{answer}");
+    for header in forwarding {
+        let statuses = ["", &node.token()].map(|token| get(node.ops(), "/status", token, header).status);
+        assert_eq!(statuses, [401, 200], "{header:?}");
+    }
+    node.kill();
+
+    let mut command = serve(dir.path());
+    command.env("THRONG_LIMITS__PROFILE", "strict");
+    let scratch = tempfile::tempdir().expect("a directory");
+    let node = Node::spawn(command, dir.path(), scratch.path());
+    for header in foreign {
+        assert_eq!(get(node.websocket(), "/", "", header).status, 200, "{header:?}");
     }
 }

@@ -107,6 +107,11 @@ pub trait Host: Send + Sync + 'static {
     /// Takes over a connection whose next request has such a path. It must not block.
     fn upgrade(&self, _connection: Connection) {}
 
+    /// Returns why the process refuses requests with this `Host`, or those that have passed a proxy, if it does.
+    fn refusal(&self, _host: &str, _is_forwarded: bool) -> Option<&'static str> {
+        None
+    }
+
     /// Returns the history epoch of the cluster.
     fn epoch(&self) -> Epoch;
 

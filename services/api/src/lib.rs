@@ -45,7 +45,7 @@ mod server;
 
 pub use admin::operator::{Operator, OperatorError};
 pub use app::counters::Counters;
-pub use app::discovery::{Discovery, DiscoveryOptions};
+pub use app::discovery::{Discovery, DiscoveryOptions, is_forwarded};
 pub use app::options::{
     CallOptions, FactorRule, FeedOptions, Hashing, IntegrationOptions, LoginPolicy, MediaOptions,
     OidcOptions, Options, Push, RateLimits, StaticFiles,

@@ -53,6 +53,7 @@ denials! {
     UserSessions "user_sessions" OVERLOADED "This user has too many sessions. Close one before you open another.";
     FrameRate "frame_rate" RATE_LIMITED "The session kept sending frames above its rate.";
     Plaintext "plaintext" PROTOCOL "This port requires TLS: connect to wss://, or list the proxy that terminates TLS in [proxies].";
+    Foreign "foreign" PROTOCOL "This port serves only its own machine. Use localhost, list your proxy in [proxies], or set limits.profile to strict.";
     Tls "tls" PROTOCOL "The TLS handshake failed.";
     ProxyHeader "proxy_header" PROTOCOL "The load balancer must start each connection with a PROXY protocol header, version 2.";
     Http "bad_request" PROTOCOL "The request is not a valid WebSocket handshake.";

@@ -8,7 +8,7 @@ use throng_ws::handshake::{Rejection, Request, accept, parse_path, parse_request
 
 use crate::gateway::Gateway;
 use crate::session::{FLAG_EXPOSED, FLAG_FOR_HTTP, Transport};
-use crate::{Denial, GatewayConfig, Output, Phase};
+use crate::{Denial, GatewayConfig, Output, Phase, is_foreign};
 
 /// Path of the WebSocket endpoint.
 pub const PATH: &str = "/v1/ws";
@@ -148,6 +148,8 @@ fn check<'a>(
     let origin = request.origin();
     let (denial, rejection, detail): (_, fn(&'static str) -> Rejection, _) = if request.path() != PATH {
         (Denial::Path, Rejection::NotFound, request.path())
+    } else if config.is_local && is_foreign(request.host(), request.forwarded_for().next().is_some()) {
+        (Denial::Foreign, Rejection::Forbidden, request.host())
     } else if !is_allowed(config, origin, request.host(), is_of_gateway) {
         (Denial::Origin, Rejection::Forbidden, origin.unwrap_or_default())
     } else if !request.offers(SUBPROTOCOL) && !request.offers(SUBPROTOCOL_JSON) {

@@ -10,12 +10,14 @@
 //! whatever headers it sends.
 
 mod header;
+mod local;
 
 use std::net::{IpAddr, Ipv6Addr, SocketAddr};
 
 use throng_base::Network;
 
 pub use header::{ProxyHeader, ProxyHeaderError, parse_proxy_header};
+pub use local::is_foreign;
 
 /// Addresses that are trusted to name the client.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 //! | Request | Without TLS, from this machine | Without TLS, from others | With TLS |
 //! |---|---|---|---|
 //! | GET `/livez`, `/readyz` | anyone | anyone | anyone |
-//! | other GET and HEAD | anyone | no one | either token |
+//! | other GET and HEAD | anyone; either token through a proxy | no one | either token |
 //! | POST [`RENEWAL_PATH`] | either token | no one | either token |
 //! | all others | the operator token | no one | the operator token |
 //!
@@ -172,7 +172,7 @@ impl Access {
         let token = sent_token(headers).unwrap_or_default();
         match transport {
             Transport::Plain => Err(Refusal::Plain),
-            Transport::Local if is_read => Ok(()),
+            Transport::Local if is_read && !throng_api::is_forwarded(headers) => Ok(()),
             _ if self.is_operator_token(&token) => Ok(()),
             _ if is_read || path == RENEWAL_PATH => {
                 self.is_reading_token(&token).then_some(()).ok_or(Refusal::ReadingToken)

@@ -105,6 +105,7 @@ impl GatewayRole {
             epoch: cluster.epoch,
             home: router.map(|_| config.node),
             has_websocket: config.roles.gateway,
+            is_local: config.clients.is_local(config.listen),
             consent: config.consent,
             requires_ticket: config.discovery.requires_ticket,
             max_age: config.discovery.max_age,

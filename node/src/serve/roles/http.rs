@@ -103,6 +103,7 @@ impl HttpRole {
             proxies: config.clients.proxies.clone(),
             forwarder: Arc::clone(&forwarder),
             has_websocket: config.roles.gateway,
+            is_local: config.clients.is_local(config.listen),
             epoch,
         };
         let service = Service::start(options, Arc::new(host));
@@ -242,6 +243,7 @@ struct Process {
     proxies: Proxies,
     forwarder: Arc<Forwarder>,
     has_websocket: bool,
+    is_local: bool,
     epoch: Epoch,
 }
 
@@ -338,6 +340,13 @@ impl Host for Process {
 
     fn upgrade(&self, Connection { stream, tls, received, peer }: Connection) {
         self.forwarder.give_back(HttpConnection { stream, tls, received, peer });
+    }
+
+    fn refusal(&self, host: &str, is_forwarded: bool) -> Option<&'static str> {
+        (self.is_local && throng_gateway_core::is_foreign(host, is_forwarded)).then(|| {
+            self.refusals.note(Denial::Foreign);
+            Denial::Foreign.sentence()
+        })
     }
 
     fn epoch(&self) -> Epoch {

@@ -26,6 +26,11 @@ use crate::problem::Problem;
 const FORWARDING: [&str; 6] =
     ["forwarded", "via", "x-forwarded-for", "x-forwarded-host", "x-forwarded-proto", "x-real-ip"];
 
+/// Whether the headers of a request show that it has passed a proxy.
+pub fn is_forwarded(headers: &axum::http::HeaderMap) -> bool {
+    FORWARDING.iter().any(|name| headers.contains_key(*name))
+}
+
 /// How the nearest gateways are found.
 #[derive(Clone, Debug, Default)]
 pub struct DiscoveryOptions {
@@ -65,6 +70,10 @@ impl Discovery {
             origins: Mutex::default(),
             answers: Default::default(),
         }
+    }
+
+    pub fn options(&self) -> &DiscoveryOptions {
+        &self.options
     }
 
     /// Calls `read` with the registry and the time. Requests wait in the meantime.
@@ -194,8 +203,7 @@ impl FromRequestParts<Arc<App>> for Locality {
         let of_cdn = options.region_header.as_ref().and_then(text);
         let regions = options.regions.nearest(region.as_deref(), of_cdn, Some(client), &options.region);
         // By default, nginx adds no header and sends our own address as Host, but it uses HTTP/1.0.
-        let is_forwarded = parts.version != Version::HTTP_11
-            || FORWARDING.iter().any(|name| parts.headers.contains_key(*name));
+        let is_forwarded = parts.version != Version::HTTP_11 || is_forwarded(&parts.headers);
         let listen = app.discovery.read(|registry, _| registry.own().map(|own| own.listen));
         let reach = match (text(&header::HOST), listen) {
             (Some(host), Some(listen)) if !is_forwarded && is_own_host(listen, host) => Reach::Direct {

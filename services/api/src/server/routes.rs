@@ -208,9 +208,9 @@ async fn guard(
     let uri = Uri::try_from(request.uri().path()).unwrap_or_default();
     let has_token = request.headers().contains_key(header::AUTHORIZATION);
     let needs_hsts = peer.has_tls && !is_for_localhost(&request);
-    let stray = stray_parameter(&request, route.as_ref());
+    let refusal = foreign(&app, &request).or_else(|| stray_parameter(&request, route.as_ref()));
     let mut response = match peer.slot.begin_request(client) {
-        Some(_) if let Some(problem) = stray => problem.into_response(),
+        Some(_) if let Some(problem) = refusal => problem.into_response(),
         Some(_in_progress) => {
             // Only pages and refused methods have no row.
             let price = route
@@ -263,6 +263,15 @@ async fn guard(
         record(&method, route.as_ref().map_or("/*", MatchedPath::as_str), began, response.status());
     }
     response
+}
+
+/// Refuses a request from elsewhere to a process that serves only its own machine.
+fn foreign(app: &App, request: &Request) -> Option<Box<Problem>> {
+    let host = request.headers().get(header::HOST).map(|host| String::from_utf8_lossy(host.as_bytes()));
+    let sentence = app
+        .host
+        .refusal(&host.unwrap_or_default(), crate::app::discovery::is_forwarded(request.headers()))?;
+    Some(Box::new(Problem::new(Code::FORBIDDEN, sentence)))
 }
 
 /// Refuses a query for an endpoint that has no parameters. The others check theirs.
