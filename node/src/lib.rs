@@ -21,6 +21,7 @@ mod serve;
 mod settings;
 mod staging;
 mod stored_clock;
+mod unconfirmed;
 
 pub use throng_api::StaticFiles;
 use throng_runtime::out;

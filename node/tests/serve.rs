@@ -34,6 +34,7 @@ mod releases;
 mod rig;
 mod rights;
 mod roles;
+mod rules;
 mod scripts;
 mod search;
 mod sessions;

@@ -42,6 +42,8 @@ pub struct TraceSettings {
     pub headers: HeaderMap,
     /// Whether a trace names the sender of its message.
     pub has_user_ids: bool,
+    /// One in so many messages is followed.
+    pub follow_one_in: u64,
     /// The messages that are followed to their recipients.
     pub followed: Arc<Followed>,
 }

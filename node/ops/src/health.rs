@@ -25,6 +25,7 @@ pub enum Component {
     Sessions,
     Certificate,
     Membership,
+    Rules,
     /// One that only a newer program has.
     #[serde(other)]
     Other,
@@ -57,6 +58,7 @@ impl Component {
             Self::Sessions => ("sessions", "Most clients are refused"),
             Self::Certificate => ("certificate", "A peer certificate is not renewed"),
             Self::Membership => ("membership", "A node runs without shards"),
+            Self::Rules => ("rules", "The processes do not agree on a setting"),
             Self::Other => ("other", "A component fails"),
         }
     }

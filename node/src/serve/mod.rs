@@ -41,6 +41,7 @@ use self::roles::http::HttpRole;
 use self::roles::push::PushRelay;
 use self::roles::router::RouterRole;
 use self::roles::{absent, acme, claim, discovery, gateways, unused_accounts};
+use self::rules::Rules;
 use self::start::clock::ClockWatch;
 use self::start::facts::ClusterFacts;
 use self::start::links::Remote;
@@ -57,6 +58,7 @@ use crate::staging::UNFINISHED;
 mod maintenance;
 mod ops;
 pub(crate) mod roles;
+mod rules;
 pub(crate) mod start;
 
 /// How often the main thread checks the other threads.
@@ -186,9 +188,12 @@ async fn serve(
         Replacement { node: config.node, after, router, sources: Arc::clone(&sources) }.start()?;
     }
     claim::watch_founding(config, Arc::clone(&sources));
-    let reloader = Reloader::new(args, given, config, &sources, &reporter);
+    let rules =
+        Rules::start(config, &sources, Arc::clone(&reporter), node.http.as_ref().map(HttpRole::policy))?;
+    let reloader = Reloader::new(args, given, config, &sources, &reporter, &rules);
     let renewal = ops::renewal::routes(certificates.tls().zip(config.peer_tls.clone()));
-    let others = throng_observability::start(&sources).merge(reloader.routes()).merge(renewal);
+    let others =
+        throng_observability::start(&sources).merge(reloader.routes()).merge(renewal).merge(rules.routes());
     let routes = ops::routes(&admin, others, &audit);
     tokio::spawn(ops::listener::serve(ops, certificates.tls(), routes, pending()));
     if let Some(drainer) = node.drainer.clone() {

@@ -45,19 +45,10 @@ pub(crate) struct AccountsSection {
 pub(crate) struct AccountsSettings {
     /// Whether the client port serves accounts and the chat app.
     pub(crate) enabled: bool,
-    /// Whether anyone may create an account.
-    pub(crate) sign_up: bool,
     /// The address of the chat app, without a slash at its end.
     pub(crate) url: Option<String>,
-    pub(crate) admins_reset_passwords: bool,
     pub(crate) oidc: Option<OidcOptions>,
     pub(crate) policy: LoginPolicy,
-    /// Number of devices on which one account can be logged in.
-    pub(crate) devices_max: u32,
-    /// How long a login lasts at most, however often it is refreshed.
-    pub(crate) login_life: Duration,
-    /// How long sessions of accounts outlast their tokens while the database is down.
-    pub(crate) outage_grace: Duration,
     /// The PostgreSQL database, if there is one.
     pub(crate) postgres: Option<Postgres>,
     /// The SQLite file that the nodes on this machine share. Without it and without PostgreSQL, a node that is alone uses
@@ -68,7 +59,7 @@ pub(crate) struct AccountsSettings {
 impl AccountsSettings {
     /// Whether strangers may meet here. A server with an address for its app has admins, who can open sign-up at any time.
     pub(crate) fn may_be_open(&self) -> bool {
-        self.sign_up || self.url.is_some()
+        self.policy.sign_up || self.url.is_some()
     }
 }
 
@@ -116,6 +107,11 @@ impl AccountsSection {
         let policy = LoginPolicy {
             second_factor: self.second_factor,
             refuses_passwords: self.passwords == Some(false),
+            sign_up: self.sign_up.unwrap_or(!is_public),
+            admins_reset_passwords: self.admins_reset_passwords.unwrap_or(true),
+            logins_per_account: devices_max,
+            login_life,
+            outage_grace,
         };
         if policy.refuses_passwords && self.oidc.is_none() {
             return Err(Failure::Config(
@@ -127,12 +123,7 @@ impl AccountsSection {
             oidc: oidc.map_err(|why| Failure::Config(format!("accounts.{why}")))?,
             url,
             policy,
-            admins_reset_passwords: self.admins_reset_passwords.unwrap_or(true),
-            outage_grace,
-            devices_max,
-            login_life,
             enabled: self.enabled.unwrap_or(true),
-            sign_up: self.sign_up.unwrap_or(!is_public),
             postgres,
             file: file.map(Path::to_owned).or(self.file),
         })

@@ -44,7 +44,7 @@ pub(crate) fn show(given: &Given, config: &Config) -> String {
         ("limits.merge_cpu_percent", number(config.merge_cpu_percent.map_or(0, |it| it.get().into()))),
         ("channels.consent", (config.consent != ConsentScope::None).into()),
         ("integrations.users_may_add", (config.integrations.users_may_add == Some(true)).into()),
-        ("accounts.sign_up", config.accounts.sign_up.into()),
+        ("accounts.sign_up", config.accounts.policy.sign_up.into()),
         ("log.level", config.log_level.as_str().into()),
     ];
     let memory =

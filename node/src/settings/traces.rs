@@ -47,11 +47,13 @@ impl TracesSection {
             ));
         }
         let headers = self.headers.iter().map(|(name, value)| header(name, value));
+        let one_in = self.follow_one_in.unwrap_or(FOLLOW_ONE_IN);
         Ok(Some(TraceSettings {
             url,
             headers: headers.collect::<Result<_, _>>()?,
             has_user_ids: self.user_ids,
-            followed: Arc::new(Followed::new(self.follow_one_in.unwrap_or(FOLLOW_ONE_IN))),
+            follow_one_in: one_in.get(),
+            followed: Arc::new(Followed::new(one_in)),
         }))
     }
 }

@@ -404,6 +404,7 @@ impl Driver {
                 RouterInput::Gateways(reply) => reply(self.leases.list(now)),
                 RouterInput::Probed(probed) => self.leases.probed = probed,
                 RouterInput::Limits(budgets, groups) => self.router.handle_limits(*budgets, groups),
+                RouterInput::Retention(retention) => self.router.handle_retention(*retention),
                 RouterInput::Meta(command, reply) => self.ask_meta(now, &command, Caller::Local(reply)),
                 RouterInput::Metadata(reply) => drop(reply.try_send(self.router.machines().meta().cloned())),
                 RouterInput::Operate(operation, reply) => {

@@ -69,6 +69,8 @@ pub enum RouterInput {
     Probed(BTreeMap<NodeId, Probed>),
     /// The operator has reloaded these settings.
     Limits(Box<Budgets>, GroupLimits),
+    /// The retention that all nodes allow.
+    Retention(Box<throng_router_core::machines::Retention>),
     /// The log is too large or too old because of these shards.
     LogOverBudget(Vec<ShardId>),
     /// The log should remove its segments before this one.

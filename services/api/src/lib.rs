@@ -47,9 +47,10 @@ pub use admin::operator::{Operator, OperatorError};
 pub use app::counters::Counters;
 pub use app::discovery::{Discovery, DiscoveryOptions, is_forwarded};
 pub use app::options::{
-    CallOptions, FactorRule, FeedOptions, Hashing, IntegrationOptions, LoginPolicy, MediaOptions,
-    OidcOptions, Options, Push, RateLimits, StaticFiles,
+    CallOptions, FeedOptions, Hashing, IntegrationOptions, MediaOptions, OidcOptions, Options, Push,
+    RateLimits, StaticFiles,
 };
+pub use app::policy::{FactorRule, LoginPolicy};
 pub use app::poll_counters::PollCounters;
 pub use connection::Connection;
 pub use host::{Answered, Host, Received, Uplink};

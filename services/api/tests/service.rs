@@ -113,7 +113,7 @@ fn a_new_password_logs_out_all_other_devices() {
 
 #[test]
 fn a_server_may_keep_people_from_creating_accounts() {
-    let rig = Rig::start_with(|options| options.sign_up = false);
+    let rig = Rig::start_with(|options| options.policy.sign_up = false);
     let reply = rig.post("/v1/accounts", &json!({"name": "bob", "password": PASSWORD}));
     reply.is_problem(403, "forbidden", "give up");
 }
@@ -314,7 +314,7 @@ fn people_see_their_devices_and_log_out_a_lost_one() {
 
 #[test]
 fn operators_set_how_many_devices_an_account_has() {
-    let rig = Rig::start_with(|options| options.logins_per_account = 2);
+    let rig = Rig::start_with(|options| options.policy.logins_per_account = 2);
     let first = text(&bob(&rig), "access_token");
     let login = || rig.post("/v1/login", &json!({"name": "bob", "password": PASSWORD})).json();
     let second = text(&login(), "access_token");

@@ -18,6 +18,7 @@ use crate::error::Failure;
 use crate::random::random_u64;
 use crate::serve::ops;
 use crate::serve::roles::discovery::Reporter;
+use crate::serve::rules::Rules;
 use crate::serve::start::logging;
 use crate::settings::config::Config;
 use crate::settings::effective;
@@ -48,6 +49,7 @@ pub(crate) struct Reloader {
     shown: Mutex<String>,
     sources: Arc<Sources>,
     reporter: Arc<Reporter>,
+    rules: Arc<Rules>,
 }
 
 impl Reloader {
@@ -57,6 +59,7 @@ impl Reloader {
         config: &Config,
         sources: &Arc<Sources>,
         reporter: &Arc<Reporter>,
+        rules: &Arc<Rules>,
     ) -> Arc<Self> {
         Arc::new(Self {
             args: args.clone(),
@@ -64,6 +67,7 @@ impl Reloader {
             given: Mutex::new(given),
             sources: Arc::clone(sources),
             reporter: Arc::clone(reporter),
+            rules: Arc::clone(rules),
         })
     }
 
@@ -111,6 +115,7 @@ impl Reloader {
     }
 
     fn apply(&self, config: &Config) -> Result<(), Failure> {
+        self.rules.reload(config)?;
         let deadline = Instant::now() + QUEUE_TIME_MAX;
         let loops = &self.sources.loops;
         for handle in loops {

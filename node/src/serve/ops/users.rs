@@ -83,7 +83,7 @@ async fn resolve(admin: &Admin, accounts: &Operator, who: Who) -> anyhow::Result
 
 /// Says how to create the first account, as soon as the database answers. A server that knows its address prints a link.
 pub(crate) fn hint_at_first_account(accounts: Operator, config: &Config, ops: SocketAddr) {
-    if (config.accounts.sign_up && config.accounts.url.is_none()) || accounts.health().is_none() {
+    if (config.accounts.policy.sign_up && config.accounts.url.is_none()) || accounts.health().is_none() {
         return;
     }
     let token = match config.keys.parent().filter(|_| config.keys.ends_with("keys")) {

@@ -6,7 +6,7 @@
 //! ```
 
 use std::net::Ipv4Addr;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use throng_api::{Discovery, Known, Reach};
@@ -44,6 +44,7 @@ pub(crate) struct Reporter {
     constant: Option<GatewayReport>,
     marks: Mutex<Marks>,
     push: Option<PushLinks>,
+    has_list: AtomicBool,
 }
 
 /// The number of sessions at which the gateway is full.
@@ -93,9 +94,21 @@ impl Reporter {
             true => own,
             false => GatewayReport { url: String::new(), quic_url: String::new(), ..own },
         });
-        let reporter = Arc::new(Self { sources: Arc::clone(sources), settings, constant, marks, push });
+        let reporter = Arc::new(Self {
+            sources: Arc::clone(sources),
+            settings,
+            constant,
+            marks,
+            push,
+            has_list: false.into(),
+        });
         tokio::spawn(Arc::clone(&reporter).run(reporter.report()));
         reporter
+    }
+
+    /// Whether a list of gateways has arrived since the start.
+    pub(crate) fn has_list(&self) -> bool {
+        self.has_list.load(Ordering::Acquire)
     }
 
     /// Uses the high-water mark of these settings from the next report on.
@@ -109,6 +122,7 @@ impl Reporter {
             let next = Instant::now() + GATEWAY_REPORT_EVERY;
             if let Ok(Ok(list)) = timeout_at(next, list).await {
                 self.settings.view.set_list(list);
+                self.has_list.store(true, Ordering::Release);
                 self.update_loops(); // a drain must know every gateway that discovery lists
                 self.warn(&mut lasted);
             }

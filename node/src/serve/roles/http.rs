@@ -5,8 +5,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use throng_api::{
-    Answered, Bearer, Connection, Counters, FeedOptions, Hashing, Host, MediaOptions, Operator, Options,
-    Port, Push, Received, Service, StaticFiles, Uplink, limits,
+    Answered, Bearer, Connection, Counters, FeedOptions, Hashing, Host, LoginPolicy, MediaOptions, Operator,
+    Options, Port, Push, Received, Service, StaticFiles, Uplink, limits,
 };
 use throng_database::{Claim, Database};
 use throng_gateway::{GatewayHandle, HttpConnection, HttpService};
@@ -19,7 +19,7 @@ use throng_runtime::{Backend, nofile_limit, unix_millis};
 use throng_tokens::{ISSUER, Tokens};
 use throng_wire::link::Op;
 use throng_wire::{Code, DeviceId, Epoch, History, Reach, Tenant, UserId};
-use tokio::sync::mpsc;
+use tokio::sync::{mpsc, watch};
 
 use super::forwarder::Forwarder;
 use super::push::read_key;
@@ -44,7 +44,8 @@ pub(crate) struct HttpRole {
     forwarder: Arc<Forwarder>,
     /// Whether there is a database for accounts.
     pub(crate) has_accounts: bool,
-    outage_grace: Duration,
+    /// The rules for logins that are in force.
+    policy: watch::Sender<Option<LoginPolicy>>,
 }
 
 impl HttpRole {
@@ -66,19 +67,16 @@ impl HttpRole {
         }
         let database = database(config);
         let has_accounts = !matches!(database, Database::None(_));
+        let (policy, cluster_policy) = watch::channel(None);
         let options = Options {
             database,
             claim: Arc::clone(claim),
             discovery: Arc::clone(&config.discovery.view),
-            sign_up: config.accounts.sign_up,
             url: config.accounts.url.clone(),
-            admins_reset_passwords: config.accounts.admins_reset_passwords,
             oidc: config.accounts.oidc.clone(),
             policy: config.accounts.policy,
-            logins_per_account: config.accounts.devices_max,
-            login_life: config.accounts.login_life,
+            cluster_policy,
             token_life: tokens.accepted_max(),
-            outage_grace: config.accounts.outage_grace,
             secret: throng_tokens::shared_secret(&config.keys)?,
             hashing: Hashing::default(),
             rates: config.clients.of_http(),
@@ -108,7 +106,7 @@ impl HttpRole {
         };
         let service = Service::start(options, Arc::new(host));
         let service = service.map_err(|e| Failure::runtime("cannot start the HTTP service", e))?;
-        Ok(Some(Self { service, forwarder, has_accounts, outage_grace: config.accounts.outage_grace }))
+        Ok(Some(Self { service, forwarder, has_accounts, policy }))
     }
 
     /// Returns where gateway loops pass on their connections.
@@ -119,6 +117,11 @@ impl HttpRole {
     /// Sets the gateway loops that pass on the service's operations. Until then, they are answered UNAVAILABLE.
     pub(crate) fn connect(&self, loops: Vec<GatewayHandle>) {
         self.forwarder.connect(loops);
+    }
+
+    /// Returns where to set the rules for logins. The service answers no request until they are set.
+    pub(crate) fn policy(&self) -> watch::Sender<Option<LoginPolicy>> {
+        self.policy.clone()
     }
 
     /// Returns what the operations port needs for accounts.
@@ -135,7 +138,7 @@ impl HttpRole {
     /// because a client whose session is closed cannot return before the database does.
     pub(crate) fn grace(&self) -> Duration {
         let is_in_doubt = self.operator().health().is_some_and(|health| !health.is_answering);
-        if is_in_doubt { self.outage_grace } else { Duration::ZERO }
+        self.policy.borrow().filter(|_| is_in_doubt).map_or(Duration::ZERO, |policy| policy.outage_grace)
     }
 
     pub(crate) fn is_finished(&self) -> bool {

@@ -549,7 +549,6 @@ impl Plan {
             groups: self.config.groups,
             budgets: self.config.budgets,
             tokens_not_before_s: throng_tokens::not_before::read(&self.config.keys)?,
-            retention: self.config.retention,
             presence_grace: self.config.presence_grace,
             has_push: self.push.is_some(),
             ..RouterConfig::new(self.config.node, self.facts.shards, format.epoch, random_id()?)

@@ -50,7 +50,7 @@ pub struct RouterConfig {
     /// The nodes that the cluster was formatted with, for the first leader of the metadata group. Empty on nodes that
     /// joined later.
     pub founders: Vec<(NodeId, Registration)>,
-    /// Retention rules by channel class. A shard uses the rules of its current leader.
+    /// Retention rules by channel class, for the shards that this loop leads. [`super::Router::handle_retention`] replaces them.
     pub retention: Retention,
     /// Interval between retention turns.
     pub retention_pause: Duration,

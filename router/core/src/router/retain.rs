@@ -17,7 +17,7 @@ use super::{Router, RouterConfig};
 use crate::entry::RETENTION_VERSION;
 use crate::fatal::Fatal;
 use crate::limits::{RETENTION_COMMANDS, RETENTION_PENDING_MAX};
-use crate::machines::RetentionBudget;
+use crate::machines::{Retention, RetentionBudget};
 
 /// Progress of retention on this node.
 #[derive(Debug)]
@@ -64,6 +64,12 @@ impl<S: StateRead> Router<S> {
     /// Sets the time that has certainly passed, in Unix milliseconds. Nothing is deleted by a later wall clock.
     pub fn handle_confirmed_time(&mut self, unix_ms: u64) {
         self.retainer.confirmed = ServerTs(unix_ms);
+    }
+
+    /// Replaces the rules. Commands that are queued already stay.
+    pub fn handle_retention(&mut self, retention: Retention) {
+        self.config.retention = retention;
+        self.retainer.next_at = (!retention.is_off()).then_some(self.now);
     }
 
     /// Proposes the next step for a closed channel. There is one at a time, so other commands wait for no more than that.

@@ -91,7 +91,7 @@ impl App {
 
     /// Returns who may create an account, and notes it for the app's page.
     pub(crate) async fn sign_up(&self) -> Result<SignUp, Problem> {
-        let sign_up = self.store().await?.sign_up().await?.unwrap_or(self.default_sign_up);
+        let sign_up = self.store().await?.sign_up().await?.unwrap_or(self.policy().default_sign_up());
         self.is_open.store(sign_up == SignUp::Open, Ordering::Relaxed);
         Ok(sign_up)
     }

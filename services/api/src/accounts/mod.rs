@@ -391,7 +391,7 @@ pub(crate) async fn check_password(
 
 /// Ends a login with a password that began before the operator turned passwords off, or required a second factor of everyone.
 async fn check_policy(app: &Arc<App>, subject: &str, device: DeviceId) -> Result<(), Problem> {
-    let is_refused = app.policy.refuses_passwords
+    let is_refused = app.policy().refuses_passwords
         || app.lacks_factor(app.host.user_of(subject), ServerRole::Member).await?;
     if is_refused {
         app.end_login(app.host.user_of(subject), device).await.and(Err(login_ended()))
@@ -414,7 +414,7 @@ pub(crate) async fn begin(
     device_name: String,
 ) -> Result<Login, Problem> {
     let login = new_login(app, &account, device_name)?;
-    if !app.store().await?.begin_login(&account, &login, app.logins_per_account).await? {
+    if !app.store().await?.begin_login(&account, &login, app.policy().logins_per_account).await? {
         return Err(Problem::wrong_login());
     }
     // The oldest login may have ended to make room. The caller has not asked for that, so a sweep may complete it.

@@ -41,7 +41,7 @@ pub(crate) struct Entrance {
 pub(crate) async fn show_entrance(State(app): State<Arc<App>>) -> Result<Json<Entrance>, Problem> {
     Ok(Json(Entrance {
         sign_up: app.sign_up().await?,
-        passwords: !app.policy.refuses_passwords,
+        passwords: !app.policy().refuses_passwords,
         provider: app.provider.as_ref().map(|it| it.options.name.clone()),
     }))
 }

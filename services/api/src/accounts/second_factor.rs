@@ -55,7 +55,7 @@ fn step_of(secret: &[u8], code: &str) -> Option<u64> {
 impl App {
     /// Checks that passwords are turned on.
     pub(crate) fn admit_password(&self) -> Result<(), Problem> {
-        match self.policy.refuses_passwords {
+        match self.policy().refuses_passwords {
             true => Err(Problem::new(
                 Code::UNSUPPORTED,
                 "This server has no passwords. Log in through single sign-on.",
@@ -66,7 +66,7 @@ impl App {
 
     /// Whether an account with a password lacks a second factor that its role requires.
     pub(crate) async fn lacks_factor(&self, user: UserId, role: ServerRole) -> Result<bool, Problem> {
-        Ok(self.policy.requires_factor(role) && self.store().await?.second_factor(user).await?.is_none())
+        Ok(self.policy().requires_factor(role) && self.store().await?.second_factor(user).await?.is_none())
     }
 
     /// Checks the code of an account that has a second factor, and the setup of a new one. An account that needs a factor must
@@ -88,7 +88,7 @@ impl App {
                     "This account has a second factor. Send the code of its app, or a recovery code, as otp.";
                 return Err(Problem::needs_factor("otp_required", sentence));
             }
-            (None, _) if enrolment.is_none() && self.policy.requires_factor(role) => {
+            (None, _) if enrolment.is_none() && self.policy().requires_factor(role) => {
                 let sentence = "This server requires a second factor. Repeat the request with otp_setup.";
                 return Err(Problem::needs_factor("otp_setup_required", sentence));
             }
@@ -200,7 +200,7 @@ async fn state_of(app: &App, user: UserId) -> Result<FactorState, Problem> {
         required: store
             .listed(user)
             .await?
-            .is_some_and(|it| !it.is_from_provider && app.policy.requires_factor(it.role)),
+            .is_some_and(|it| !it.is_from_provider && app.policy().requires_factor(it.role)),
         recovery_codes_left: factor.map_or(0, |factor| factor.recovery.len()),
         recovery_codes: None,
     })

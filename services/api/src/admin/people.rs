@@ -248,7 +248,10 @@ pub(super) async fn make_reset_link(
     Path(person): Path<String>,
     Json(Confirmation { password }): Json<Confirmation>,
 ) -> Result<Json<SecretLink>, Problem> {
-    admin.require(admin.app.admins_reset_passwords, "On this server, only the operator resets passwords.")?;
+    admin.require(
+        admin.app.policy().admins_reset_passwords,
+        "On this server, only the operator resets passwords.",
+    )?;
     admin.app.admit_password()?;
     let other = admin.subordinate(&person).await?;
     admin.confirm(&password).await?;
@@ -290,7 +293,7 @@ pub(super) async fn make_provider_link(
     // The link takes over an account, so it must not do what a reset link cannot.
     if user != admin.user() {
         admin.require(
-            admin.app.admins_reset_passwords,
+            admin.app.policy().admins_reset_passwords,
             "On this server, only the operator makes such links.",
         )?;
         let sentence = "This account logs in through a provider, so only the operator can link it again.";

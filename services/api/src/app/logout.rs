@@ -233,7 +233,7 @@ impl App {
         revocation: Revocation,
         keep: Duration,
     ) -> impl Future<Output = Result<frame::Done, Problem>> + Send + use<> {
-        let tokens_s = u32::try_from((keep + self.outage_grace).as_secs()).unwrap_or(u32::MAX);
+        let tokens_s = u32::try_from((keep + self.own_policy.outage_grace).as_secs()).unwrap_or(u32::MAX);
         self.ask(Bearer::of(tenant, user), frame::LogOut { revocation, tokens_s })
     }
 }

@@ -15,6 +15,7 @@ mod logout;
 pub(crate) mod media;
 pub(crate) mod options;
 mod passwords;
+pub(crate) mod policy;
 pub(crate) mod poll_counters;
 pub(crate) mod poll_sessions;
 mod probes;
@@ -35,10 +36,10 @@ use std::time::{Duration, Instant};
 use throng_api_core::{Bearer, InvitationKey, Rate, Rates, RefreshKey, RequestIds, Senders};
 use throng_base::site_of;
 use throng_database::fair_semaphore::{current_client, for_client};
-use throng_database::{ACCOUNTS_TENANT, Database, Monitor, Person, SignUp, Store};
+use throng_database::{ACCOUNTS_TENANT, Database, Monitor, Person, Store};
 use throng_runtime::Clock;
 use throng_wire::{Code, Tenant, UserId, frame};
-use tokio::sync::{Notify, Semaphore};
+use tokio::sync::{Notify, Semaphore, watch};
 
 use crate::app::allowances::Allowances;
 use crate::app::attempts::Attempts;
@@ -46,8 +47,9 @@ use crate::app::counters::Counters;
 use crate::app::discovery::Discovery;
 use crate::app::integrations::Integrations;
 use crate::app::media::Files;
-use crate::app::options::{CallOptions, FeedOptions, LoginPolicy, Options, Push};
+use crate::app::options::{CallOptions, FeedOptions, Options, Push};
 use crate::app::passwords::Passwords;
+use crate::app::policy::LoginPolicy;
 use crate::app::poll_sessions::Sessions;
 use crate::app::probes::Probes;
 use crate::app::provider::Provider;
@@ -96,19 +98,13 @@ pub(crate) struct App {
     pub(crate) probe_tenant: Option<Tenant>,
     /// `None` if this server has no place for files.
     pub(crate) files: Option<Files>,
-    /// How long a login lasts at most.
-    login_life: Duration,
     /// How long a token of any issuer is accepted at most.
     pub(crate) token_life: Duration,
-    /// How long sessions may outlast their tokens while the database is down.
-    pub(crate) outage_grace: Duration,
-    /// Who may create an account until an admin chooses.
-    pub(crate) default_sign_up: SignUp,
-    /// Whether anyone could when the database was last asked.
+    /// Whether anyone could create an account when the database was last asked.
     pub(crate) is_open: Arc<AtomicBool>,
     pub(crate) url: Option<String>,
-    pub(crate) admins_reset_passwords: bool,
-    pub(crate) policy: LoginPolicy,
+    own_policy: LoginPolicy,
+    cluster_policy: watch::Receiver<Option<LoginPolicy>>,
     /// Encrypts the secrets of second factors.
     pub(crate) factors: Sealer,
     pub(crate) provider: Option<Provider>,
@@ -120,8 +116,6 @@ pub(crate) struct App {
     pub(crate) new_job: Notify,
     /// `None` if this server sends no notifications.
     pub(crate) push: Option<Push>,
-    /// Number of devices on which one account can be logged in.
-    pub(crate) logins_per_account: u32,
     pub(crate) idle: Duration,
     pub(crate) origins: Vec<String>,
     database: Database,
@@ -199,21 +193,17 @@ impl App {
             probes: Probes::default(),
             probe_tenant: options.probe_tenant,
             files: options.media.map(|media| Files::new(media, &options.secret)).transpose()?,
-            login_life: options.login_life,
             token_life: options.token_life,
-            outage_grace: options.outage_grace,
-            default_sign_up: if options.sign_up { SignUp::Open } else { SignUp::Invitation },
-            is_open: Arc::new(options.sign_up.into()),
+            is_open: Arc::new(options.policy.sign_up.into()),
             url: options.url,
-            policy: options.policy,
+            own_policy: options.policy,
+            cluster_policy: options.cluster_policy,
             factors: Sealer::new(&options.secret, "throng second factors"),
-            admins_reset_passwords: options.admins_reset_passwords,
             provider: options.oidc.map(|oidc| Provider::new(oidc, &options.secret)),
             exports: Limiter::new(clock, EXPORTS, "exports")?,
             staff_actions: Limiter::new(clock, STAFF_ACTIONS, "administrative actions")?,
             new_job: Notify::new(),
             push: options.push,
-            logins_per_account: options.logins_per_account,
             idle: options.idle,
             origins: options.origins,
             monitor: Store::new(&options.database).map(|store| Monitor::new(store, options.claim)),
@@ -247,7 +237,7 @@ impl App {
     /// How long the logins of an account last at most.
     pub(crate) fn login_life(&self, is_from_provider: bool) -> Duration {
         match &self.provider {
-            _ if !is_from_provider => self.login_life,
+            _ if !is_from_provider => self.policy().login_life,
             provider => provider.as_ref().map_or(PROVIDER_LOGIN_LIFE, |it| it.options.login_life),
         }
     }

@@ -4,10 +4,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use throng_api_core::{GuessLimits, Rate};
-use throng_database::{Claim, Database, ServerRole};
+use throng_database::{Claim, Database};
 use throng_wire::allowance::Allowances;
+use tokio::sync::watch;
 
 use crate::app::discovery::Discovery;
+use crate::app::policy::LoginPolicy;
 
 /// Files that are part of the program: the path of each, without a slash at its beginning, and its contents.
 pub type StaticFiles = &'static [(&'static str, &'static [u8])];
@@ -147,35 +149,6 @@ impl std::fmt::Debug for OidcOptions {
     }
 }
 
-/// Who needs a second factor next to their password.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum FactorRule {
-    #[default]
-    Optional,
-    /// Admins and moderators.
-    Staff,
-    Everyone,
-}
-
-/// The operator's rules for logins with a password. The OpenID provider has its own rules.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct LoginPolicy {
-    pub second_factor: FactorRule,
-    /// Whether people can log in only through the provider.
-    pub refuses_passwords: bool,
-}
-
-impl LoginPolicy {
-    pub(crate) fn requires_factor(self, role: ServerRole) -> bool {
-        match self.second_factor {
-            FactorRule::Optional => false,
-            FactorRule::Staff => role > ServerRole::Member,
-            FactorRule::Everyone => true,
-        }
-    }
-}
-
 /// How the service reads the feeds of the shards.
 #[derive(Clone, Copy, Debug)]
 pub struct FeedOptions {
@@ -237,24 +210,15 @@ pub struct Options {
     pub claim: Arc<Claim>,
     /// The gateways of the cluster.
     pub discovery: Arc<Discovery>,
-    /// Whether anyone may create an account, or only invited people, until an admin chooses.
-    pub sign_up: bool,
     /// The address of the chat app for links, without a slash at its end.
     pub url: Option<String>,
-    /// Whether admins can make links that reset a password. The operator always can.
-    pub admins_reset_passwords: bool,
     pub oidc: Option<OidcOptions>,
+    /// The rules of this process.
     pub policy: LoginPolicy,
-    /// Number of devices on which one account can be logged in, at most
-    /// [`crate::limits::LOGINS_PER_ACCOUNT_MAX`].
-    pub logins_per_account: u32,
-    /// How long a login lasts at most, however often it is refreshed.
-    pub login_life: Duration,
+    /// The rules in force, which replace them. Requests wait until there are some, or the sender is gone.
+    pub cluster_policy: watch::Receiver<Option<LoginPolicy>>,
     /// How long the process accepts a token of any issuer at most. Revocations are kept for this time.
     pub token_life: Duration,
-    /// How long the process lets sessions of accounts outlast their tokens while the database is down. Revocations are
-    /// kept longer by this time.
-    pub outage_grace: Duration,
     /// Secret for signing refresh tokens. Processes that share a database need the same one.
     pub secret: Vec<u8>,
     /// The cost of hashing a password.

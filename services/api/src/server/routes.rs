@@ -208,6 +208,7 @@ async fn guard(
     let uri = Uri::try_from(request.uri().path()).unwrap_or_default();
     let has_token = request.headers().contains_key(header::AUTHORIZATION);
     let needs_hsts = peer.has_tls && !is_for_localhost(&request);
+    app.await_policy().await;
     let refusal = foreign(&app, &request).or_else(|| stray_parameter(&request, route.as_ref()));
     let mut response = match peer.slot.begin_request(client) {
         Some(_) if let Some(problem) = refusal => problem.into_response(),
@@ -268,9 +269,7 @@ async fn guard(
 /// Refuses a request from elsewhere to a process that serves only its own machine.
 fn foreign(app: &App, request: &Request) -> Option<Box<Problem>> {
     let host = request.headers().get(header::HOST).map(|host| String::from_utf8_lossy(host.as_bytes()));
-    let sentence = app
-        .host
-        .refusal(&host.unwrap_or_default(), crate::app::discovery::is_forwarded(request.headers()))?;
+    let sentence = app.host.refusal(&host.unwrap_or_default(), discovery::is_forwarded(request.headers()))?;
     Some(Box::new(Problem::new(Code::FORBIDDEN, sentence)))
 }
 

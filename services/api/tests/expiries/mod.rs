@@ -185,7 +185,7 @@ fn credentials_for_turn_expire_when_the_answer_says() {
 fn the_logout_of_a_guest_is_remembered_for_as_long_as_its_token_could_be_used() {
     let rig = Rig::start_with(|options| {
         options.token_life = Duration::from_secs(50_000);
-        options.outage_grace = Duration::from_secs(4_000);
+        options.policy.outage_grace = Duration::from_secs(4_000);
     });
     assert_eq!(rig.send("POST", "/v1/logout", &rig.guest("guest", 1), None).status, 204);
     let asked = rig.asked();
@@ -194,7 +194,7 @@ fn the_logout_of_a_guest_is_remembered_for_as_long_as_its_token_could_be_used() 
 
 #[test]
 fn an_expired_login_is_refused_before_its_shard_knows() {
-    let rig = Rig::start_with(|options| options.login_life = Duration::ZERO);
+    let rig = Rig::start_with(|options| options.policy.login_life = Duration::ZERO);
     // The shard accepts the token and confirms no logout, so the login stays in the database.
     rig.answer_with(|_| None);
     let token = text(&bob(&rig), "access_token");

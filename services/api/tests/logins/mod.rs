@@ -91,7 +91,7 @@ fn a_logout_is_confirmed_only_when_the_shard_has_it_and_is_completed_after_a_res
 
 #[test]
 fn a_login_that_expires_is_reported_to_its_shard_without_any_request() {
-    let rig = Rig::start_with(|options| options.login_life = Duration::from_secs(1));
+    let rig = Rig::start_with(|options| options.policy.login_life = Duration::from_secs(1));
     let login = bob(&rig);
     await_logout(&rig, &login); // which ends its sessions and its push subscription
     rig.get("/v1/me", &text(&login, "access_token")).is_problem(401, "token_invalid", "reauthenticate");

@@ -137,7 +137,7 @@ fn a_stricter_policy_gives_no_tokens_to_new_or_old_logins() {
         let old = bob(&rig);
         let link = rig.administer("POST", "people/bob/reset", &json!({})).expect("a link")["path"].take();
         let rig = rig.restart_with(|options| {
-            options.policy = throng_api::LoginPolicy { second_factor, refuses_passwords }
+            options.policy = throng_api::LoginPolicy { second_factor, refuses_passwords, ..options.policy };
         });
         for (status, path, body) in [
             (401, "/v1/token", json!({"refresh_token": old["refresh_token"]})),
