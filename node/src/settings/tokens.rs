@@ -35,6 +35,8 @@ struct IssuerSection {
     keys: PathBuf,
     device: Option<String>,
     #[serde(default)]
+    accept_id_tokens: bool,
+    #[serde(default)]
     tenant: u32,
 }
 
@@ -62,7 +64,7 @@ impl TokensSection {
             Some(_) => return refuse("life_max must be a time from \"1h\" to \"365d\"".into()),
         };
         let mut issuers: Vec<IssuerSettings> = Vec::new();
-        for IssuerSection { issuer, audience, keys, device, tenant } in self.issuers {
+        for IssuerSection { issuer, audience, keys, device, accept_id_tokens, tenant } in self.issuers {
             let is_taken = issuer == ISSUER || issuers.iter().any(|other| other.issuer == issuer);
             if is_taken || issuer.is_empty() || issuer.chars().any(char::is_control) {
                 return refuse(format!("issuers: {issuer:?} is empty, listed twice or the cluster itself"));
@@ -74,7 +76,15 @@ impl TokensSection {
             }
             let copy = |url: &String| data_dir.join(format!("issuer-{}.json", UserId::of(&issuer, url)));
             let keys = url.as_ref().map_or(keys, copy);
-            issuers.push(IssuerSettings { issuer, audience, keys, url, device, tenant: Tenant(tenant) });
+            issuers.push(IssuerSettings {
+                issuer,
+                audience,
+                keys,
+                url,
+                device,
+                accept_id_tokens,
+                tenant: Tenant(tenant),
+            });
         }
         Ok(TokenSettings { overlap, life_max, issuers })
     }

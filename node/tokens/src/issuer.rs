@@ -5,9 +5,12 @@ use std::time::Duration;
 
 use ring::digest::{SHA256, digest};
 use serde_json::{Map, Value};
+use throng_gateway_core::Denial;
 use throng_wire::{DeviceId, Tenant};
 
 use super::jwk::{self, KeySetError, PublicKey};
+use super::jwt::{Parts, decoded};
+use super::kind::Kind;
 use crate::Error;
 use crate::settings::IssuerSettings;
 
@@ -26,8 +29,9 @@ pub(crate) struct Issuer {
     is_downloaded: bool,
     /// The claim that distinguishes the devices of a user.
     device: String,
+    accept_id_tokens: bool,
     /// Tenant of its users. An issuer cannot choose it, so that it has no access to other customers.
-    pub(crate) tenant: Tenant,
+    tenant: Tenant,
 }
 
 impl IssuerSettings {
@@ -50,11 +54,20 @@ impl Issuer {
     /// # Errors
     /// The file cannot be read or has no suitable key.
     pub(crate) fn read(settings: &IssuerSettings) -> Result<Self, Error> {
-        let IssuerSettings { issuer, audience, keys: path, url, device, tenant } = settings.clone();
+        let IssuerSettings { issuer, audience, keys: path, url, device, accept_id_tokens, tenant } =
+            settings.clone();
         let keys = fs::read(&path).map_err(KeySetError::from).and_then(|set| jwk::read_set(&set));
         let keys = if url.is_some() { Ok(keys.unwrap_or_default()) } else { keys };
         let keys = keys.map_err(|error| Error::IssuerKeys { issuer: issuer.clone(), path, error })?;
-        Ok(Self { name: issuer, audience, keys, is_downloaded: url.is_some(), device, tenant })
+        Ok(Self {
+            name: issuer,
+            audience,
+            keys,
+            is_downloaded: url.is_some(),
+            device,
+            accept_id_tokens,
+            tenant,
+        })
     }
 
     /// Whether a token of this time may have a key that has not been downloaded yet.
@@ -63,8 +76,20 @@ impl Issuer {
         self.is_downloaded && (self.keys.is_empty() || issued_s.is_some_and(is_recent))
     }
 
+    /// Returns the device and the tenant of a token that this issuer has signed, if its kind gives access.
+    pub(crate) fn owner(&self, parts: &Parts<'_>) -> Result<(DeviceId, Tenant), Denial> {
+        let header = decoded(parts.header).ok_or(Denial::TokenMalformed)?;
+        let claims = decoded(parts.claims).ok_or(Denial::TokenMalformed)?;
+        match Kind::of(&header, &claims) {
+            Kind::Access => {}
+            Kind::Identity if self.accept_id_tokens => {}
+            Kind::Identity | Kind::Event => return Err(Denial::TokenKind),
+        }
+        Ok((self.device_of(&claims).ok_or(Denial::TokenDevice)?, self.tenant))
+    }
+
     /// Returns the device of a token. A device id is used as it is, and any other text is hashed.
-    pub(crate) fn device_of(&self, claims: &Map<String, Value>) -> Option<DeviceId> {
+    fn device_of(&self, claims: &Map<String, Value>) -> Option<DeviceId> {
         let text = claims.get(&self.device)?.as_str().filter(|text| !text.is_empty())?;
         text.parse().ok().or_else(|| {
             let hash = digest(&SHA256, format!("throng-device\0{}\0{text}", self.name).as_bytes());

@@ -16,9 +16,6 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::signature::{self, RsaParameters, RsaPublicKeyComponents, UnparsedPublicKey};
 use serde::Deserialize;
 
-/// Maximum number of keys in a set. A token without a `kid` is checked with each of them.
-const KEYS_MAX: usize = 16;
-
 /// Minimum size of an RSA modulus, bytes.
 const RSA_BYTES_MIN: usize = 256;
 
@@ -130,8 +127,6 @@ pub enum KeySetError {
     Unreadable(#[from] io::Error),
     #[error("not a JSON Web Key Set: {0}")]
     Malformed(serde_json::Error),
-    #[error("it has more than {KEYS_MAX} keys")]
-    TooManyKeys,
     #[error("it has no key for signatures with Ed25519, P-256, P-384 or RSA")]
     NoKey,
 }
@@ -139,9 +134,6 @@ pub enum KeySetError {
 /// Reads a set of keys. Keys for other purposes and of other kinds are skipped (RFC 7517 §5).
 pub(crate) fn read_set(set: &[u8]) -> Result<Vec<PublicKey>, KeySetError> {
     let set: JwkSet = serde_json::from_slice(set).map_err(KeySetError::Malformed)?;
-    if set.keys.len() > KEYS_MAX {
-        return Err(KeySetError::TooManyKeys);
-    }
     let keys = set.keys.into_iter().filter_map(|key| serde_json::from_value::<Jwk>(key).ok()?.public_key());
     match keys.collect::<Vec<_>>() {
         keys if keys.is_empty() => Err(KeySetError::NoKey),

@@ -5,6 +5,7 @@
 //! | `keyring.rs` | which keys of the cluster sign, and which are accepted |
 //! | `issuer.rs`, `jwk.rs` | whose other tokens are accepted, and how their signatures are verified |
 //! | `tokens.rs`, `jwt.rs` | what a token must contain |
+//! | `kind.rs` | which tokens of other issuers give access |
 //! | `verified.rs` | whose signatures need no second check |
 //! | `not_before.rs` | which tokens a restore has ended |
 //! | `operator.rs` | which token authorizes requests to the operations port |
@@ -18,6 +19,7 @@ mod issuer;
 mod jwk;
 mod jwt;
 pub mod keyring;
+mod kind;
 mod limits;
 pub mod not_before;
 pub mod operator;

@@ -38,6 +38,8 @@ pub struct IssuerSettings {
     pub url: Option<String>,
     /// The claim that distinguishes the devices of a user.
     pub device: String,
+    /// Whether its ID tokens count as access tokens.
+    pub accept_id_tokens: bool,
     /// Tenant of its users.
     pub tenant: Tenant,
 }

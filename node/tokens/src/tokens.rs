@@ -18,6 +18,7 @@ use super::keyring::{self, Half, Keyring};
 use super::verified::{Fingerprint, Verified};
 use super::{ISSUER, not_before};
 use crate::Error;
+use crate::limits::CANDIDATE_KEYS_MAX;
 use crate::settings::{IssuerSettings, TokenSettings};
 
 /// The longest life of a service token.
@@ -197,10 +198,7 @@ impl Tokens {
         }
         let (device, tenant) = match source {
             Source::Own(_) => claims.owner()?,
-            Source::Other(issuer) => {
-                let device = decoded(parts.claims).and_then(|claims| issuer.device_of(&claims));
-                (device.ok_or(Denial::TokenDevice)?, issuer.tenant)
-            }
+            Source::Other(issuer) => issuer.owner(&parts)?,
         };
         let expires_ms = claims.expiry(now_unix_ms)?;
         let issued_s = claims.issued(self.settings.life_max, now_unix_ms)?;
@@ -302,6 +300,7 @@ impl Trusted {
             {
                 return Err(Denial::TokenKeyPending);
             }
+            (Ok(keys), Source::Other(_)) if keys.len() > CANDIDATE_KEYS_MAX => return Err(Denial::TokenKey),
             (keys, _) => keys?,
         };
         // A ticket may come from a later key than the token, and must not extend its life. It cannot if the token names

@@ -17,6 +17,9 @@ use crate::connection::{Idle, Target, connect, post, tls_config};
 /// Longest answer that is accepted, bytes.
 const ANSWER_BYTES_MAX: usize = 64 * 1024;
 
+/// Longest document that is fetched, bytes. A set of keys with their certificates takes 2 to 5 KB for each.
+const DOCUMENT_BYTES_MAX: usize = 1024 * 1024;
+
 /// How long a body that is not needed may take, before its connection is closed instead.
 const DRAIN_TIME_MAX: Duration = Duration::from_millis(100);
 
@@ -83,7 +86,7 @@ impl Endpoint {
     /// The network or the host failed, or the answer is too long.
     pub async fn post(&mut self, body: Bytes) -> io::Result<(StatusCode, Bytes)> {
         let (requests, response) = self.send(Method::POST, body).await?;
-        Ok((response.status(), self.read(requests, response.into_body()).await?))
+        Ok((response.status(), self.read(requests, response.into_body(), ANSWER_BYTES_MAX).await?))
     }
 
     /// Fetches the document at the URL.
@@ -92,7 +95,7 @@ impl Endpoint {
     /// The same as for [`Self::post`].
     pub async fn get(&mut self) -> io::Result<(StatusCode, Bytes)> {
         let (requests, response) = self.send(Method::GET, Bytes::new()).await?;
-        Ok((response.status(), self.read(requests, response.into_body()).await?))
+        Ok((response.status(), self.read(requests, response.into_body(), DOCUMENT_BYTES_MAX).await?))
     }
 
     /// Sends a body for a caller who needs only the status.
@@ -102,7 +105,8 @@ impl Endpoint {
     pub async fn notify(&mut self, body: Bytes) -> io::Result<StatusCode> {
         let (requests, response) = self.send(Method::POST, body).await?;
         let status = response.status();
-        let _ = tokio::time::timeout(DRAIN_TIME_MAX, self.read(requests, response.into_body())).await;
+        let drained = self.read(requests, response.into_body(), ANSWER_BYTES_MAX);
+        let _ = tokio::time::timeout(DRAIN_TIME_MAX, drained).await;
         Ok(status)
     }
 
@@ -120,8 +124,8 @@ impl Endpoint {
         Ok((requests, response))
     }
 
-    async fn read(&mut self, mut requests: Requests, body: Incoming) -> io::Result<Bytes> {
-        let body = Limited::new(body, ANSWER_BYTES_MAX).collect().await.map_err(io::Error::other)?;
+    async fn read(&mut self, mut requests: Requests, body: Incoming, bytes_max: usize) -> io::Result<Bytes> {
+        let body = Limited::new(body, bytes_max).collect().await.map_err(io::Error::other)?;
         if requests.ready().await.is_ok() {
             self.idle = Some(Idle { requests, since: Instant::now() });
         }

@@ -17,6 +17,7 @@ const CAUSES: [Denial; 16] = [
     Denial::TokenSignature,
     Denial::TokenIssuer,
     Denial::TokenAudience,
+    Denial::TokenKind,
     Denial::TokenDevice,
     Denial::TokenNotYetValid,
     Denial::TokenLife,

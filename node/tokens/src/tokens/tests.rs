@@ -287,6 +287,7 @@ fn trusting(cluster: &Cluster, change: impl FnOnce(&mut IssuerSettings)) -> Toke
         keys,
         url: None,
         device: "sid".to_owned(),
+        accept_id_tokens: false,
         tenant: Tenant(7),
     };
     change(&mut issuer);
@@ -316,6 +317,68 @@ fn tokens_of_a_trusted_issuer_are_accepted_with_all_algorithms() {
         Some(Denial::TokenAudience)
     );
     assert_eq!(verdict(trusting(&cluster, |issuer| issuer.device = "dev".into())), Some(Denial::TokenDevice));
+}
+
+/// Returns a set in which the key of a cluster is the last of many, and has the id "last".
+fn set_of(signer: &Cluster, count: usize) -> String {
+    let key_of = |cluster: &Cluster| cluster.tokens().public_keys()["keys"][0].take();
+    let mut keys = vec![key_of(&Cluster::new()); count - 1];
+    keys.push(key_of(signer));
+    keys[count - 1]["kid"] = "last".into();
+    serde_json::json!({ "keys": keys }).to_string()
+}
+
+/// Returns the claims of a token of the issuer that [`trusting`] lists, with more of them.
+fn claims_with(more: &str) -> String {
+    format!(r#"{{{more} "iss":"https://login.example","aud":"chat","sub":"alice","sid":"a","exp":1000}}"#)
+}
+
+#[test]
+fn an_issuer_may_have_many_keys_but_a_token_cannot_have_all_of_them_tried() {
+    let signer = Cluster::new();
+    let cluster = Cluster::new();
+    let named = signer.sign(r#"{"alg":"EdDSA","kid":"last"}"#, &claims_with(""));
+    let unnamed = signer.sign(HEADER, &claims_with(""));
+    for (count, of_unnamed) in [(16, None), (17, Some(Denial::TokenKey)), (200, Some(Denial::TokenKey))] {
+        let set = set_of(&signer, count);
+        let tokens = trusting(&cluster, |issuer| issuer.store_keys(set.as_bytes()).expect("usable"));
+        let denials = [&named, &unnamed].map(|token| tokens.verify(token.as_bytes(), false, 0).err());
+        assert_eq!(denials, [None, of_unnamed], "{count} keys");
+        // These come from the provider itself.
+        assert!([&named, &unnamed].iter().all(|token| open_signed(token, set.as_bytes()).is_some()));
+    }
+}
+
+#[test]
+fn an_id_token_gives_access_only_if_the_settings_of_its_issuer_allow_it() {
+    let signer = Cluster::new();
+    let cluster = Cluster::new();
+    let [strict, lenient] = [false, true].map(|accept_id_tokens| {
+        trusting(&cluster, |issuer| {
+            issuer.store_keys(set_of(&signer, 1).as_bytes()).expect("usable");
+            issuer.accept_id_tokens = accept_id_tokens;
+        })
+    });
+    let access = [None, None];
+    let identity = [Some(Denial::TokenKind), None];
+    let event = [Some(Denial::TokenKind); 2];
+    for (typ, more, expected) in [
+        ("JWT", "", access),
+        ("application/AT+JWT", r#""auth_time":1,"#, access),
+        ("JWT", r#""typ":"Bearer","nonce":"n","#, access),
+        ("JWT", r#""scp":["chat"],"auth_time":1,"#, access),
+        ("JWT", r#""nonce":"n","#, identity),
+        ("JWT", r#""auth_time":1,"#, identity),
+        ("JWT", r#""at_hash":"h","#, identity),
+        ("JWT", r#""typ":"ID","#, identity),
+        ("JWT", r#""token_use":"id","#, identity),
+        ("logout+jwt", "", event),
+        ("JWT", r#""events":{},"#, event),
+    ] {
+        let token = signer.sign(&format!(r#"{{"alg":"EdDSA","typ":"{typ}"}}"#), &claims_with(more));
+        let denials = [&strict, &lenient].map(|tokens| tokens.verify(token.as_bytes(), false, 0).err());
+        assert_eq!(denials, expected, "{typ} {more}");
+    }
 }
 
 #[test]
