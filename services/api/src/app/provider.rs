@@ -36,6 +36,9 @@ const FRESH: &str = "fresh-";
 /// The refusal of a fresh login that has relied on one.
 const OLD_SESSION: &str = "the provider has not asked who you are. Log out there, and try again";
 
+/// Google departs from the standard in ways that its metadata does not show.
+const GOOGLE: &str = "https://accounts.google.com";
+
 #[derive(Debug)]
 pub(crate) enum Failure {
     /// The provider does not work, or is not the one of the settings. The text is for the operator.
@@ -133,8 +136,20 @@ impl Provider {
             ("code_challenge", &hash_of(&self.derive("verifier", &flow))),
             ("code_challenge_method", "S256"),
         ]);
-        let prompt = if is_fresh { "&prompt=login" } else { "" }; // some providers ignore a `max_age` of 0
-        Ok((flow, format!("{endpoint}{}{query}{prompt}", if endpoint.contains('?') { '&' } else { '?' })))
+        let mut url = format!("{endpoint}{}{query}", if endpoint.contains('?') { '&' } else { '?' });
+        for field in self.freshness_fields(is_fresh) {
+            url = format!("{url}&{}", form(&[field]));
+        }
+        Ok((flow, url))
+    }
+
+    /// Returns what a provider needs in addition to `max_age`, which some ignore. Google sends `auth_time` only if it is
+    /// asked for by name (§5.5). It cannot be made to ask for credentials, but lets the next person choose another account.
+    fn freshness_fields(&self, is_fresh: bool) -> impl Iterator<Item = (&'static str, &'static str)> {
+        let is_google = self.options.issuer == GOOGLE;
+        let claims = is_google.then_some(("claims", r#"{"id_token":{"auth_time":{"essential":true}}}"#));
+        let prompt = is_fresh.then_some(("prompt", if is_google { "select_account" } else { "login" }));
+        claims.into_iter().chain(prompt)
     }
 
     /// Checks the query with which the provider has sent the person back, and exchanges its code.
@@ -205,7 +220,8 @@ impl Provider {
         let time = |name: &str| claims[name].as_f64().map_or(0, |seconds| (seconds * 1_000.0) as u64);
         let skew = PROVIDER_CLOCK_SKEW.as_millis() as u64;
         let subject = claims["sub"].as_str().unwrap_or_default();
-        require(claims["iss"] == *issuer, "its ID token is from another issuer")?;
+        let is_short_form = issuer == GOOGLE && claims["iss"] == GOOGLE.trim_start_matches("https://");
+        require(claims["iss"] == *issuer || is_short_form, "its ID token is from another issuer")?;
         require(
             is_party && audiences.iter().any(|it| it == client_id),
             "its ID token is for another client",
@@ -442,6 +458,41 @@ mod tests {
         let (flow, _) = provider.begin("random", false, None).await.expect("the metadata is known");
         let ends = before_ms + 600_000..=unix_millis() + 600_000;
         assert!(ends.contains(&end_of(&flow)), "{flow} {ends:?}");
+    }
+
+    #[tokio::test]
+    async fn google_is_asked_for_auth_time_and_gets_only_a_prompt_that_it_knows() {
+        let mut provider = with_metadata(Instant::now() + Duration::from_hours(24));
+        let auth_time = Some(r#"{"id_token":{"auth_time":{"essential":true}}}"#);
+        for (issuer, is_fresh, expected) in [
+            ("https://id/", false, [None, None]),
+            ("https://id/", true, [Some("login"), None]),
+            (GOOGLE, false, [None, auth_time]),
+            (GOOGLE, true, [Some("select_account"), auth_time]),
+        ] {
+            provider.options.issuer = issuer.into();
+            let (_, url) = provider.begin("random", is_fresh, None).await.expect("the metadata is known");
+            let field = |name: &str| form_urlencoded::parse(url.as_bytes()).find(|it| it.0 == name);
+            let fields = ["prompt", "claims"].map(|name| Some(field(name)?.1));
+            assert_eq!(fields.each_ref().map(Option::as_deref), expected, "{url}");
+        }
+    }
+
+    #[test]
+    fn only_google_may_name_itself_without_a_scheme() {
+        let accepts = |(issuer, named): (&str, &str)| {
+            let options =
+                OidcOptions { issuer: issuer.into(), client_id: "chat".into(), ..OidcOptions::default() };
+            let provider = Provider::new(options, b"secret");
+            let nonce = provider.derive("nonce", "flow");
+            let claims = json!({"iss": named, "aud": "chat", "sub": "7", "exp": 1_060, "nonce": nonce});
+            provider.check(&claims, "flow", 1_000_000).is_ok()
+        };
+        let short = "accounts.google.com";
+        assert_eq!(
+            [(GOOGLE, short), ("https://id", "id"), ("https://id", short)].map(accepts),
+            [true, false, false]
+        );
     }
 
     #[tokio::test]
