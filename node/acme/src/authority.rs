@@ -3,16 +3,19 @@
 use std::error::Error;
 use std::path::Path;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::SystemTime;
 
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use http_body_util::{BodyExt, Limited};
-use hyper::{Request, Response, Uri};
+use hyper::header::RETRY_AFTER;
+use hyper::{HeaderMap, Request, Response, Uri};
 use instant_acme::{BodyWrapper, BytesResponse, HttpClient, LetsEncrypt};
 use rustls::pki_types::CertificateDer;
 use rustls::{ClientConfig, RootCertStore};
 
-use crate::limits::{ANSWER_BYTES_MAX, REQUEST_TIME_MAX};
+use crate::limits::{ANSWER_BYTES_MAX, REQUEST_TIME_MAX, RETRY_AFTER_MAX_S};
 
 /// Where certificates are ordered.
 #[derive(Clone, Debug)]
@@ -62,8 +65,9 @@ impl Authority {
         })
     }
 
-    /// Returns a client for one order. It follows `HTTPS_PROXY` and `NO_PROXY`.
-    pub(crate) fn client(&self) -> anyhow::Result<Box<dyn HttpClient>> {
+    /// Returns a client for one order. It follows `HTTPS_PROXY` and `NO_PROXY`, and stores in `retry_after_s` how long the
+    /// last refusal has asked it to wait.
+    pub(crate) fn client(&self, retry_after_s: Arc<AtomicU64>) -> anyhow::Result<Box<dyn HttpClient>> {
         let mut roots = RootCertStore::empty();
         roots.add_parsable_certificates(
             self.roots.clone().unwrap_or_else(|| rustls_native_certs::load_native_certs().certs),
@@ -73,16 +77,20 @@ impl Authority {
             "this system trusts no certificates; install ca-certificates or set acme.roots"
         );
         let tls = ClientConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()))
-            .with_protocol_versions(&[&rustls::version::TLS13])?
+            .with_safe_default_protocol_versions()?
             .with_root_certificates(roots)
             .with_no_client_auth();
         let client = reqwest::Client::builder().tls_backend_preconfigured(tls).https_only(true);
-        Ok(Box::new(Client(client.timeout(REQUEST_TIME_MAX).build()?)))
+        Ok(Box::new(Client { http: client.timeout(REQUEST_TIME_MAX).build()?, retry_after_s }))
     }
 }
 
 #[derive(Clone)]
-struct Client(reqwest::Client);
+struct Client {
+    http: reqwest::Client,
+    /// The errors of the library do not have the headers of their answers.
+    retry_after_s: Arc<AtomicU64>,
+}
 
 impl Client {
     async fn send(
@@ -91,9 +99,12 @@ impl Client {
     ) -> Result<BytesResponse, Box<dyn Error + Send + Sync>> {
         let (head, body) = request.into_parts();
         let body = body.collect().await?.to_bytes();
-        let sent = self.0.execute(Request::from_parts(head, body).try_into()?).await;
+        let sent = self.http.execute(Request::from_parts(head, body).try_into()?).await;
         let response = sent
             .map_err(|error| format!("it cannot be reached: {}", anyhow::Error::from(error).root_cause()))?;
+        if !response.status().is_success() {
+            self.retry_after_s.store(retry_after_s(response.headers()).unwrap_or(0), Ordering::Relaxed);
+        }
         let is_json = response
             .headers()
             .get("content-type")
@@ -104,6 +115,14 @@ impl Client {
         }
         Ok(Response::<reqwest::Body>::from(response).map(|body| Limited::new(body, ANSWER_BYTES_MAX)).into())
     }
+}
+
+/// Reads a number of seconds or a date (RFC 8555 §6.6, RFC 9110 §10.2.3).
+fn retry_after_s(headers: &HeaderMap) -> Option<u64> {
+    let text = headers.get(RETRY_AFTER)?.to_str().ok()?;
+    let until_date = || httpdate::parse_http_date(text).ok()?.duration_since(SystemTime::now()).ok();
+    let seconds: u64 = text.parse().ok().or_else(|| Some(until_date()?.as_secs() + 1))?;
+    Some(seconds.min(RETRY_AFTER_MAX_S))
 }
 
 impl HttpClient for Client {

@@ -10,7 +10,7 @@ use ring::rand::{SystemRandom, generate};
 use serde::{Deserialize, Serialize};
 
 use crate::Database;
-use crate::limits::PAUSE_MAX_S;
+use crate::limits::{RETRY_AFTER_MAX_S, SKEW_MAX_S};
 
 /// The contents of a row.
 #[derive(Default, Deserialize, Serialize)]
@@ -35,7 +35,8 @@ impl Record {
     /// operator may have corrected something.
     pub(crate) fn allows_order(&self, now_s: u64, node: u64, has_just_started: bool) -> bool {
         // A time far ahead comes from a wrong clock.
-        let is_waiting = (1..=2 * PAUSE_MAX_S).contains(&self.wait_until_s.saturating_sub(now_s));
+        let longest_s = SKEW_MAX_S + if self.holder.is_some() { 0 } else { RETRY_AFTER_MAX_S };
+        let is_waiting = (1..=longest_s).contains(&self.wait_until_s.saturating_sub(now_s));
         !is_waiting || (has_just_started && self.holder.is_none_or(|holder| holder == node))
     }
 }
@@ -105,5 +106,6 @@ mod tests {
         assert!(leased.allows_order(1, 2, false), "the holder's clock is a day ahead");
         let paused = Record { holder: None, ..leased };
         assert!(!paused.allows_order(99_999, 2, false) && paused.allows_order(99_999, 2, true));
+        assert!(!paused.allows_order(1, 2, false), "a pause may last for more than a day");
     }
 }

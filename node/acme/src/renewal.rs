@@ -6,7 +6,7 @@ use std::os::unix::fs::OpenOptionsExt;
 use std::panic::AssertUnwindSafe;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
@@ -21,7 +21,7 @@ use throng_runtime::tls::CertificateLife;
 use tokio::time::{sleep, timeout};
 
 use crate::limits::{
-    LEASE_S, ORDER_TIME_MAX, PAUSE_MAX_S, READ_EVERY, REASON_MAX, SPREAD_TIME, STEP_TIME_MAX, pause_s,
+    LEASE_S, ORDER_TIME_MAX, QUIET_MAX_S, READ_EVERY, REASON_MAX, SPREAD_TIME, STEP_TIME_MAX, pause_s,
 };
 use crate::record::{Record, Row};
 use crate::{Authority, Orders};
@@ -41,6 +41,8 @@ pub(crate) struct Renewal {
     /// Keeps a process with a wrong clock from ordering one certificate after the other.
     quiet_until: Instant,
     has_just_started: bool,
+    /// How long the authority has asked the present order to wait.
+    retry_after_s: Arc<AtomicU64>,
 }
 
 impl Renewal {
@@ -61,6 +63,7 @@ impl Renewal {
             unshared: None,
             quiet_until: Instant::now(),
             has_just_started: true,
+            retry_after_s: Arc::default(),
         }
     }
 
@@ -162,7 +165,8 @@ impl Renewal {
         let failures = record.failures.saturating_add(1);
         let name = self.domain.name();
         let directory = &self.authority.directory;
-        let pause_s = pause_s(failures);
+        let left_s = self.domain.life().and_then(|life| life.not_after.checked_sub(now_s()));
+        let pause_s = pause_s(failures, left_s).max(self.retry_after_s.load(Ordering::Relaxed));
         tracing::warn!(
             "no certificate for {name} from {directory}: {reason}; the next attempt is in {pause_s} s"
         );
@@ -172,6 +176,7 @@ impl Renewal {
     }
 
     async fn order(&mut self, record: &mut Record) -> Result<()> {
+        self.retry_after_s.store(0, Ordering::Relaxed);
         let account = self.account(record).await?;
         let mut order =
             account.new_order(&NewOrder::new(&[Identifier::Dns(self.domain.name().into())])).await?;
@@ -179,14 +184,14 @@ impl Renewal {
         let key = order.finalize().await?;
         let pem = key + &order.poll_certificate(&POLLS).await?;
         let life = Certificate::from_pem(&pem)?.life()?;
-        self.quiet_until = Instant::now() + Duration::from_secs(third_s(life).min(48 * PAUSE_MAX_S));
+        self.quiet_until = Instant::now() + Duration::from_secs(third_s(life).min(QUIET_MAX_S));
         self.adopt(&pem).await?;
         self.unshared = Some(pem);
         Ok(())
     }
 
     async fn account(&self, record: &mut Record) -> Result<Account> {
-        let builder = Account::builder_with_http(self.authority.client()?);
+        let builder = Account::builder_with_http(self.authority.client(Arc::clone(&self.retry_after_s))?);
         if let Some(credentials) = record.account.as_deref().and_then(|it| serde_json::from_str(it).ok()) {
             return Ok(builder.from_credentials(credentials).await?);
         }

@@ -1,6 +1,7 @@
 //! `throng serve --domain`.
 
 mod pebble;
+mod rate_limit;
 
 use std::fs;
 use std::path::Path;
