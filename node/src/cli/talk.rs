@@ -76,7 +76,7 @@ pub(crate) struct SendArgs {
     /// File to send with the message. Repeat it for up to 10 files.
     #[arg(long = "file", value_name = "PATH")]
     pub(crate) files: Vec<PathBuf>,
-    /// Keep every byte of photos. By default, they get a thumbnail and lose their metadata, such as the position.
+    /// Keep every byte of photos and videos. By default, they lose their metadata, such as the position, and photos get a thumbnail.
     #[arg(long, requires = "files")]
     pub(crate) as_file: bool,
     /// In an encrypted group, send although this member has no key and will never read it. Repeat it for others.

@@ -2,16 +2,20 @@
 
 mod backup;
 mod groups;
+mod leaks;
 mod photos;
 mod plain;
 mod resumable;
 mod sdk;
 mod series;
+mod shares;
+mod videos;
 
 use std::fs;
 use std::io::{Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::path::Path;
+use std::process::Command;
 
 use rustix::net;
 use serde_json::{Value, json};
@@ -103,15 +107,23 @@ impl Chat {
         Self { channel: alice.open(&bob), node, alice, bob, dir }
     }
 
-    /// Sets an allowance to four units at once, and one a second.
-    fn with_allowance(name: &str) -> Self {
+    /// Starts a node with these settings, whose store is the folder `media` unless they name another.
+    fn with_settings(settings: &str, adapt: impl FnOnce(&mut Command, &Path)) -> Self {
         let dir = tempfile::tempdir().expect("a directory");
-        let settings = dir.path().join("throng.toml");
-        fs::write(&settings, format!("[allowances]\n{name} = {{ at_once = 4, per_second = 1 }}"))
-            .expect("written");
-        let node = Node::start(&dir.path().join("node"), &["--config", path(&settings), "--shards", "1"]);
+        let [data, file, accounts] =
+            ["node", "throng.toml", "accounts.sqlite"].map(|name| dir.path().join(name));
+        fs::write(&file, settings).expect("written");
+        let mut command = rig::serve(&data);
+        command.args(["--config", path(&file), "--accounts-file", path(&accounts), "--shards", "1"]);
+        adapt(&mut command, dir.path());
+        let node = Node::spawn(command, &data, dir.path());
         let [mut alice, bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
         Self { channel: alice.open(&bob), node, alice, bob, dir }
+    }
+
+    /// Sets an allowance to four units at once, and one a second.
+    fn with_allowance(name: &str) -> Self {
+        Self::with_settings(&format!("[allowances]\n{name} = {{ at_once = 4, per_second = 1 }}"), |_, _| {})
     }
 
     fn upload(&self, query: &str, bytes: &[u8]) -> Reply {
@@ -137,6 +149,35 @@ impl Chat {
     /// Returns the URLs that Bob gets for the file of a message.
     fn link(&mut self, message: &str) -> Value {
         self.bob.get(&format!("{message}/files"))["files"][0].take()
+    }
+
+    /// Alice sends a file. Returns the bytes that Bob gets.
+    fn pass(&mut self, file: &Value) -> Vec<u8> {
+        let message = self.send(file);
+        let url = self.link(&message)["url"].take();
+        get(&self.node, &url, &[]).body
+    }
+
+    /// Alice uploads a file by tus, in pieces of this size.
+    fn upload_pieces(&self, bytes: &[u8], size: usize) -> Reply {
+        let ask = |start: String, fields: &[&str], body: &[u8]| {
+            request(
+                &self.node,
+                &self.alice.token,
+                &start,
+                &[fields, &["Tus-Resumable: 1.0.0"]].concat(),
+                body,
+            )
+        };
+        let begun =
+            ask(format!("POST {}/uploads", self.channel), &[&format!("Upload-Length: {}", bytes.len())], &[]);
+        let url = format!("/v1/{}", begun.header("location").trim_start_matches("../"));
+        for (number, piece) in bytes.chunks(size).enumerate() {
+            let offset = format!("Upload-Offset: {}", number * size);
+            let fields = [offset.as_str(), "Content-Type: application/offset+octet-stream"];
+            assert_eq!(ask(format!("PATCH {url}"), &fields, piece).status, 204);
+        }
+        ask(format!("POST {url}/file"), &[], &[])
     }
 
     /// Waits until the store has the folders of exactly these files.

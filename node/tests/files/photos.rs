@@ -9,7 +9,7 @@ use serde_json::json;
 
 use super::{Chat, get};
 
-const SECRET: &[u8] = b"48.8584 N, 2.2945 E";
+pub(super) const SECRET: &[u8] = b"48.8584 N, 2.2945 E";
 
 pub(super) fn encoded(picture: &DynamicImage, format: ImageFormat) -> Vec<u8> {
     let mut bytes = Cursor::new(Vec::new());

@@ -96,8 +96,9 @@ fn probes_find_failing_uploads_and_searches_without_any_user() {
     let router = Node::start(&dir.path().join("router"), &["--role=router,storage", "--shards=2"]);
     let data = dir.path().join("api");
     // The store can be read, but the object of the probe cannot be written.
-    let obstacle = dir.path().join("media/PROBE");
-    std::fs::create_dir_all(obstacle.join("folder")).expect("created");
+    let obstacle = dir.path().join("media/PROBES");
+    std::fs::create_dir(dir.path().join("media")).expect("created");
+    std::fs::write(&obstacle, "not a folder").expect("written");
     let mut command = rig::serve(&data);
     command.args(["--role=api", "--probes=true", "--join", &router.peer(), "--keys", path(&router.keys())]);
     command.env("THRONG_MEDIA__STORE", dir.path().join("media"));
@@ -109,7 +110,7 @@ fn probes_find_failing_uploads_and_searches_without_any_user() {
     for component in ["files", "search"] {
         rig::wait(component, || rig::status(&api.ops())?["health"][component].as_str().map(drop));
     }
-    std::fs::remove_dir_all(obstacle).expect("removed");
+    std::fs::remove_file(obstacle).expect("removed");
     api.await_healthy("files");
 }
 

@@ -102,7 +102,10 @@ impl Media {
         Packed { blob, variant, .. }: Packed,
         bytes: impl Read + Send,
     ) -> Result<(), Error> {
-        self.mark_begun(blob).await?;
+        // Once for each blob, because R2 allows one write a second to a name.
+        if variant == Variant::Original {
+            self.mark_begun(blob).await?;
+        }
         self.store.write(&self.path(blob, variant), &self.prefix(blob), blocks_of(bytes)).await.map(drop)
     }
 }

@@ -50,14 +50,11 @@ impl Media {
     /// # Errors
     /// [`Error::NotFound`] if the blob is not a photo, or a failure of the store.
     pub async fn make_portrait(&self, blob: Blob) -> Result<(), Error> {
-        self.store
-            .objects
-            .copy(&self.path(blob, Variant::Thumbnail), &self.path(blob, Variant::Portrait))
-            .await?;
+        self.store.copy(&self.path(blob, Variant::Thumbnail), &self.path(blob, Variant::Portrait)).await?;
         self.check_begun(blob).await
     }
 
-    /// Gives a blob that has begun the bytes of another one. A folder shares them by hard links.
+    /// Gives a blob that has begun the bytes of another one.
     ///
     /// # Errors
     /// [`Error::NotFound`] if that blob was deleted, or a failure of the store.
@@ -65,10 +62,10 @@ impl Media {
         let copied = async {
             // The original comes last, so that it is missing if a deletion has taken the thumbnail.
             if let Some(thumbnail) = self.store.find(self.path(from, Variant::Thumbnail)).await? {
-                self.store.objects.copy(&thumbnail.path, &self.path(to, Variant::Thumbnail)).await?;
+                self.store.copy(&thumbnail.path, &self.path(to, Variant::Thumbnail)).await?;
             }
             let [source, target] = [from, to].map(|blob| self.path(blob, Variant::Original));
-            Ok(self.store.objects.copy(&source, &target).await?)
+            self.store.copy(&source, &target).await
         };
         let copied = copied.await;
         self.check_begun(to).await.and(copied)

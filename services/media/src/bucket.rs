@@ -55,6 +55,7 @@ impl Bucket {
             .with_bucket_name(&url.name)
             .with_virtual_hosted_style_request(false)
             .with_allow_http(true)
+            .with_disable_bulk_delete(true) // Google's and Alibaba's stores lack it, and a blob has few objects
             .with_retry(retry)
             .with_config(AmazonS3ConfigKey::Client(ClientConfigKey::Timeout), seconds(S3_REQUEST_TIME_MAX))
             .with_config(AmazonS3ConfigKey::Client(ClientConfigKey::ReadTimeout), seconds(S3_SILENCE_MAX));

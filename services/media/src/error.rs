@@ -13,7 +13,7 @@ pub enum Error {
     #[error("the upload has too many parts")]
     TooManyParts,
     /// With the reason, for the uploader.
-    #[error("the photo is refused: {0}")]
+    #[error("the photo or video is refused: {0}")]
     BadPhoto(String),
     #[error("the login has ended")]
     LoggedOut,

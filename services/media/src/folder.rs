@@ -1,4 +1,5 @@
-//! Additions to the local store of `object_store`: paced writes, a reserve of space, and the removal of directories.
+//! Additions to the local store of `object_store`: paced writes, a reserve of space, the removal of directories, and file
+//! systems without hard links, such as SMB shares.
 
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write};
@@ -6,6 +7,8 @@ use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use rustix::fs::{CWD, RenameFlags};
+use rustix::io::Errno;
 use tokio::sync::Mutex;
 use tokio::task::{JoinHandle, spawn_blocking};
 
@@ -76,6 +79,23 @@ impl Folder {
         }
     }
 
+    /// Gives a synced draft its name, and returns false if that is taken.
+    pub(crate) async fn rename_unless_taken(draft: PathBuf, to: PathBuf) -> Result<bool, Error> {
+        done(spawn_blocking(move || {
+            let renamed = rustix::fs::renameat_with(CWD, &draft, CWD, &to, RenameFlags::NOREPLACE);
+            match renamed.inspect_err(|_| drop(fs::remove_file(&draft))) {
+                Ok(()) => to.parent().map_or(Ok(()), sync).map(|()| true),
+                Err(Errno::EXIST) => Ok(false),
+                Err(Errno::INVAL) => {
+                    let reason = "its file system has neither hard links nor exclusive renames; use another one, or S3";
+                    Err(Error::Store(format!("cannot create {}: {reason}", to.display()).into()))
+                }
+                Err(error) => Err(io::Error::from(error).into()),
+            }
+        }))
+        .await
+    }
+
     /// Removes a directory with all that it has. A list of objects would miss the temporary files of a killed process.
     pub(crate) async fn remove(&self, directory: PathBuf) -> Result<(), Error> {
         let disk = Arc::clone(&self.disk);
@@ -89,6 +109,13 @@ impl Folder {
         }))
         .await
     }
+}
+
+/// Whether the file system has no hard links, or the file has as many as it can have (link(2)).
+pub(crate) fn is_link_refused(error: &(dyn std::error::Error + 'static)) -> bool {
+    let mut causes = std::iter::successors(Some(error), |&error| error.source());
+    let number = causes.find_map(|cause| Errno::from_io_error(cause.downcast_ref()?));
+    matches!(number, Some(Errno::OPNOTSUPP | Errno::PERM | Errno::NOSYS | Errno::XDEV | Errno::MLINK))
 }
 
 /// Removes large files, and frees their space in steps. A disk that discards it all at once holds up the syncs of the Raft log.

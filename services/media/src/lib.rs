@@ -21,6 +21,7 @@ mod bucket;
 mod error;
 mod expected;
 mod folder;
+mod heartbeat;
 pub mod limits;
 mod location;
 mod names;
@@ -30,6 +31,7 @@ mod signed;
 mod store;
 mod upload;
 mod variant;
+mod video;
 
 use std::path::PathBuf;
 
@@ -44,6 +46,7 @@ pub use store::Object;
 pub use variant::Variant;
 
 use crate::expected::Expected;
+use crate::heartbeat::Heartbeat;
 use crate::owner::Ownership;
 use crate::store::Store;
 
@@ -69,6 +72,7 @@ pub struct Options {
 pub struct Media {
     store: Store,
     ownership: Ownership,
+    heartbeat: Heartbeat,
     expected: Expected,
     photo_command: (PathBuf, &'static str),
     quick_photos: Semaphore,
@@ -89,6 +93,7 @@ impl Media {
         Ok(Self {
             store,
             ownership: Ownership::new(history, record),
+            heartbeat: Heartbeat::default(),
             expected: Expected::default(),
             photo_command,
             quick_photos,

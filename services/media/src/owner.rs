@@ -16,11 +16,10 @@ use throng_wire::History;
 use tokio::time::{Instant, sleep, sleep_until, timeout, timeout_at};
 
 use crate::limits::{
-    HEARTBEAT_EVERY, HEARTBEAT_LIFE, OWNER_CHECK_EVERY, OWNER_CHECK_FAILURES_MAX, OWNER_CHECK_LIFE,
-    S3_SKEW_MAX, UPLOAD_PROBE_TIME_MAX,
+    HEARTBEAT_EVERY, OWNER_CHECK_EVERY, OWNER_CHECK_FAILURES_MAX, OWNER_CHECK_LIFE, UPLOAD_PROBE_TIME_MAX,
 };
 use crate::store::{timed, unique};
-use crate::{Error, Media};
+use crate::{Error, Media, heartbeat};
 
 /// Precedes the owner until its restore has finished.
 const RESTORING: &str = "an unfinished restore of ";
@@ -43,7 +42,8 @@ struct Seen {
     /// Whether it has ever named this cluster.
     was_own: bool,
     is_write_due: bool,
-    heartbeat_at: Option<Instant>,
+    /// The object that this process writes as a probe. R2 allows one write a second to a name.
+    probe: Option<Path>,
     /// While an upload has to be probed, the prefix of its objects.
     due_upload: Option<Path>,
     outage: Option<String>,
@@ -98,40 +98,22 @@ impl Media {
     /// A store that is full, or whose credentials only read, still answers for its owner. On request, the
     /// probe therefore writes too, until that succeeds.
     async fn probe(&self) -> Result<(), Error> {
-        let is_own = self.is_own().await?;
-        let is_heartbeat_due =
-            self.ownership.seen().heartbeat_at.is_none_or(|at| at.elapsed() >= HEARTBEAT_EVERY);
-        if is_own && is_heartbeat_due {
-            self.store.objects.put(&self.heartbeat_path(), self.own_name().into()).await?;
-            self.compare_clocks().await?;
-            self.ownership.seen().heartbeat_at = Some(Instant::now());
+        if self.is_own().await? {
+            self.heartbeat.keep_up(&self.store, self.own_name()).await?;
         }
         if self.ownership.seen().is_write_due {
             self.identify().await?;
             self.find_expected().await?;
-            let probe = self.store.root.clone().join("PROBE");
+            let drawn = unique(&self.store.root.clone().join("PROBES"), "process")?;
+            let probe = self.ownership.seen().probe.get_or_insert(drawn).clone();
             self.store.objects.put(&probe, "probe".into()).await?;
             match self.store.objects.delete(&probe).await {
-                // Another process may have been first.
+                // The request may have been repeated.
                 Ok(()) | Err(object_store::Error::NotFound { .. }) => {
                     self.ownership.seen().is_write_due = false
                 }
                 Err(error) => return Err(error.into()),
             }
-        }
-        Ok(())
-    }
-
-    /// S3 accepts our requests with a clock that is wrong by 15 minutes, but the links of clients last only five.
-    async fn compare_clocks(&self) -> Result<(), Error> {
-        let Some(bucket) = self.store.bucket() else { return Ok(()) };
-        let theirs_s = bucket.s3.head(&self.heartbeat_path()).await?.last_modified.timestamp();
-        let skew_s = theirs_s.abs_diff(throng_runtime::wall_clock::read().system_ms / 1_000);
-        if skew_s > S3_SKEW_MAX.as_secs() {
-            let reason = format!(
-                "its clock and that of S3 differ by {skew_s} s, so links to files are not valid for their time"
-            );
-            return Err(Error::Store(reason.into()));
         }
         Ok(())
     }
@@ -187,24 +169,10 @@ impl Media {
         let Some(owner) = self.owner().await?.filter(|owner| *owner != self.own_name()) else {
             return Ok(None);
         };
-        if !self.has_heartbeat().await? {
+        if !heartbeat::is_recent(&self.store).await? {
             sleep(HEARTBEAT_EVERY).await; // the store may just have come back
         }
-        Ok(self.has_heartbeat().await?.then_some(owner))
-    }
-
-    async fn has_heartbeat(&self) -> Result<bool, Error> {
-        let written = match self.store.objects.head(&self.heartbeat_path()).await {
-            Err(object_store::Error::NotFound { .. }) => return Ok(false),
-            found => found?.last_modified,
-        };
-        // The clock of the store may differ from ours.
-        let clock = self.store.root.clone().join("CLOCK");
-        self.store.objects.put(&clock, "".into()).await?;
-        let age =
-            (self.store.objects.head(&clock).await?.last_modified - written).to_std().unwrap_or_default();
-        self.store.objects.delete(&clock).await?;
-        Ok(age < HEARTBEAT_LIFE)
+        Ok(heartbeat::is_recent(&self.store).await?.then_some(owner))
     }
 
     /// Makes this cluster the owner, and returns the previous one.
@@ -300,10 +268,6 @@ impl Media {
 
     fn own_name(&self) -> String {
         self.ownership.history.to_string()
-    }
-
-    fn heartbeat_path(&self) -> Path {
-        self.store.root.clone().join("HEARTBEAT")
     }
 
     fn owner_path(&self) -> Path {

@@ -78,7 +78,7 @@ impl Media {
     }
 }
 
-async fn turn(permits: &Semaphore) -> Result<SemaphorePermit<'_>, Error> {
+pub(crate) async fn turn(permits: &Semaphore) -> Result<SemaphorePermit<'_>, Error> {
     timeout(PHOTO_TIME_MAX, permits.acquire()).await.ok().and_then(Result::ok).ok_or(Error::Busy)
 }
 

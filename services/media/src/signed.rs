@@ -4,13 +4,13 @@ use std::io;
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, Nonce, UnboundKey};
+use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
 use ring::hmac;
 use ring::rand::SystemRandom;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use throng_wire::frame::Blob;
-use throng_wire::{BlobId, ChannelId, DeviceId, Tenant, UserId};
+use throng_wire::{BlobId, ChannelId, DeviceId, Seq, Tenant, UserId};
 
 use crate::Variant;
 use crate::limits::OVERHEAD_BYTES;
@@ -36,6 +36,8 @@ pub struct Upload {
 pub struct Grant {
     pub blob: Blob,
     pub variant: Variant,
+    /// The message that names the blob. It is 0 if a process of version 0.1 has signed.
+    pub seq: Seq,
     /// Name and media type, as the message states them.
     pub name: Option<String>,
     pub media_type: Option<String>,
@@ -96,12 +98,13 @@ impl Signer {
     }
 
     /// Returns the last segment of the URL of a download.
-    pub fn sign_grant(&self, Grant { blob, variant, name, media_type, payer, expires_s }: &Grant) -> String {
+    pub fn sign_grant(&self, grant: &Grant) -> String {
+        let Grant { blob, variant, seq, name, media_type, payer, expires_s } = grant;
         let ids = [blob.channel.to_string(), blob.id.to_string()];
         let payer = payer.map(|(user, device)| (user.to_string(), device.0));
         let mut bytes = to_json(&(blob.tenant.0, ids, variant, name, media_type, payer, expires_s));
-        // Only equal grants share a nonce.
-        let nonce = *hmac::sign(&self.nonces, &bytes).as_ref().first_chunk().expect("32 bytes hold 12");
+        // Only equal grants share a nonce. It also carries `seq`, because processes of version 0.1 refuse further fields.
+        let nonce = self.masked(&bytes, nonce_of(*seq));
         self.grants
             .seal_in_place_append_tag(Nonce::assume_unique_for_key(nonce), Aad::empty(), &mut bytes)
             .expect("a grant is short");
@@ -114,6 +117,7 @@ impl Signer {
         let (nonce, sealed) = bytes.split_first_chunk_mut()?;
         let json =
             self.grants.open_in_place(Nonce::assume_unique_for_key(*nonce), Aad::empty(), sealed).ok()?;
+        let seq = Seq(u64::from_be_bytes(*self.masked(json, *nonce).first_chunk()?));
         let (tenant, [channel, id], variant, name, media_type, payer, expires_s): (
             _,
             [String; 2],
@@ -125,7 +129,13 @@ impl Signer {
         ) = serde_json::from_slice(json).ok()?;
         let blob = Blob { tenant: Tenant(tenant), channel: channel.parse().ok()?, id: id.parse().ok()? };
         let payer = payer.and_then(|(user, device)| Some((user.parse().ok()?, DeviceId(device))));
-        (now_s < expires_s).then_some(Grant { blob, variant, name, media_type, payer, expires_s })
+        (now_s < expires_s).then_some(Grant { blob, variant, seq, name, media_type, payer, expires_s })
+    }
+
+    /// Combines a value with the MAC of a grant's fields. Doing that twice gives the value back.
+    fn masked(&self, fields: &[u8], value: [u8; NONCE_LEN]) -> [u8; NONCE_LEN] {
+        let mask = hmac::sign(&self.nonces, fields);
+        std::array::from_fn(|at| value[at] ^ mask.as_ref()[at])
     }
 
     fn id_of(&self, size: u64, nonce: &[u8; 16]) -> BlobId {
@@ -134,6 +144,10 @@ impl Signer {
             *hmac::sign(&self.ids, nonce).as_ref().first_chunk().expect("32 bytes hold 16"),
         )
     }
+}
+
+fn nonce_of(seq: Seq) -> [u8; NONCE_LEN] {
+    std::array::from_fn(|at| seq.0.to_be_bytes().get(at).copied().unwrap_or(0))
 }
 
 fn to_json(fields: &impl Serialize) -> Vec<u8> {
@@ -169,6 +183,7 @@ mod tests {
         let grant = Grant {
             blob: upload.blob,
             variant: Variant::Thumbnail,
+            seq: Seq(0x0102_0304_0506),
             name: None,
             media_type: None,
             payer: Some((UserId([4; 16]), DeviceId(5))),

@@ -14,7 +14,7 @@ use throng_runtime::latency::{Stage, services};
 
 use crate::blocks::Blocks;
 use crate::bucket::Bucket;
-use crate::folder::Folder;
+use crate::folder::{Folder, is_link_refused};
 use crate::limits::{CHUNK_BYTES, S3_PART_BYTES, SNIFFED_BYTES};
 use crate::{Error, Location};
 
@@ -91,13 +91,36 @@ impl Store {
 
     /// Writes a small object unless there is one, and returns whether it has.
     pub(crate) async fn create(&self, path: &Path, bytes: Bytes) -> Result<bool, Error> {
-        match self.objects.put_opts(path, bytes.into(), PutMode::Create.into()).await {
+        match self.objects.put_opts(path, bytes.clone().into(), PutMode::Create.into()).await {
             Ok(_) => Ok(true),
             // S3 also refuses a write while another one is in progress, which may then fail.
             Err(error @ object_store::Error::AlreadyExists { .. }) => {
                 self.find(path.clone()).await?.map(|_| false).ok_or_else(|| error.into())
             }
-            Err(error) => Err(error.into()),
+            Err(error) => match &self.kind {
+                Kind::Folder(_, files) if is_link_refused(&error) => {
+                    let draft = unique(&folder_of(path), "draft")?;
+                    files.put(&draft, bytes.into()).await?;
+                    Folder::rename_unless_taken(
+                        files.path_to_filesystem(&draft)?,
+                        files.path_to_filesystem(path)?,
+                    )
+                    .await
+                }
+                _ => Err(error.into()),
+            },
+        }
+    }
+
+    /// Gives an object the bytes of another one. A folder shares them by a hard link if it can.
+    pub(crate) async fn copy(&self, from: &Path, to: &Path) -> Result<(), Error> {
+        match self.objects.copy(from, to).await {
+            Err(error) if self.bucket().is_none() && is_link_refused(&error) => {
+                let source = self.open(from.clone()).await?;
+                let whole = 0..source.size;
+                self.write(to, &folder_of(to), Blocks::new(source.read(whole))).await.map(drop)
+            }
+            copied => Ok(copied?),
         }
     }
 
@@ -132,11 +155,11 @@ impl Store {
     /// Makes each kind of request that an upload needs. A policy or a proxy may refuse only one of them, or only large bodies.
     pub(crate) async fn try_upload(&self, prefix: &Path) -> Result<(), Error> {
         let Some(bucket) = self.bucket() else { return self.check_space(1).await };
-        let [first, second] = ["first", "second"].map(|name| prefix.clone().join(name));
+        let [first, second, large] = ["first", "second", "large"].map(|name| prefix.clone().join(name));
         self.create(&first, "probe".into()).await?;
         self.objects.copy(&first, &second).await?;
         bucket.delete_all(prefix).await?;
-        self.write(&first, prefix, Blocks::new(stream::iter([Ok(vec![0; S3_PART_BYTES].into())]))).await?;
+        self.write(&large, prefix, Blocks::new(stream::iter([Ok(vec![0; S3_PART_BYTES].into())]))).await?;
         bucket.delete_all(prefix).await
     }
 
@@ -157,6 +180,10 @@ pub(crate) async fn timed<T>(
     let has_failed = !matches!(answer, Ok(_) | Err(object_store::Error::NotFound { .. }));
     services::record(Stage::ObjectStore, began, has_failed);
     answer
+}
+
+fn folder_of(path: &Path) -> Path {
+    path.parent().unwrap_or_default()
 }
 
 /// Returns a new name that begins with a label and a hyphen.

@@ -1,5 +1,7 @@
 //! Uploads: their parts, and the steps that make a blob of them.
 
+use std::ops::Range;
+
 use bytes::Bytes;
 use futures_util::stream::BoxStream;
 use futures_util::{Stream, StreamExt, TryStreamExt, stream};
@@ -97,13 +99,21 @@ impl Media {
     pub async fn store_whole(&self, upload: &Upload, bytes: Bytes) -> Result<File, Error> {
         let blob = upload.blob;
         self.check_writable().await?;
-        let (mut file, is_photo) = describe(upload, &bytes[..bytes.len().min(SNIFFED_BYTES as usize)])?;
+        let first = &bytes[..bytes.len().min(SNIFFED_BYTES as usize)];
+        let (mut file, is_photo) = describe(upload, first)?;
+        let read = |Range { start, end }: Range<u64>| {
+            stream::iter([Ok(bytes.slice(start as usize..end as usize))]).boxed()
+        };
+        let blanks = self.video_metadata(upload, first, read).await?;
         let chunks = || stream::iter([Ok(bytes.clone())]).boxed();
         let written = if is_photo {
             self.convert(blob, chunks, &mut file).await
         } else {
             let original = self.path(blob, Variant::Original);
-            self.store.write(&original, &self.prefix(blob), Blocks::new(chunks())).await.map(drop)
+            self.store
+                .write(&original, &self.prefix(blob), Blocks::new(blanks.apply(chunks())))
+                .await
+                .map(drop)
         };
         self.check_begun(blob).await.and(written).map(|()| file)
     }
@@ -111,17 +121,19 @@ impl Media {
     async fn make_file(&self, upload: &Upload) -> Result<(), Error> {
         let blob = upload.blob;
         let chain = self.seal(upload).await?;
-        let first =
-            Blocks::new(self.read_parts(blob, &chain, SNIFFED_BYTES)).next(SNIFFED_BYTES as usize).await?;
-        let (mut file, is_photo) = describe(upload, &Bytes::from(first))?;
-        let bytes = || self.read_parts(blob, &chain, u64::MAX);
+        let read = |range| self.read_parts(blob, &chain, range);
+        let first = Bytes::from(Blocks::new(read(0..SNIFFED_BYTES)).next(SNIFFED_BYTES as usize).await?);
+        let (mut file, is_photo) = describe(upload, &first)?;
+        let blanks = self.video_metadata(upload, &first, read).await?;
+        let bytes = || read(0..upload.size);
         let original = self.path(blob, Variant::Original);
         if is_photo {
             self.convert(blob, bytes, &mut file).await?;
-        } else if let Some(whole) = chain.first().filter(|part| part.size == upload.size) {
-            self.store.objects.copy(&self.parts_prefix(blob).join(whole.name.as_str()), &original).await?;
+        } else if let Some(whole) = chain.first().filter(|part| part.size == upload.size && blanks.is_empty())
+        {
+            self.store.copy(&self.parts_prefix(blob).join(whole.name.as_str()), &original).await?;
         } else {
-            self.store.write(&original, &self.parts_prefix(blob), Blocks::new(bytes())).await?;
+            self.store.write(&original, &self.parts_prefix(blob), Blocks::new(blanks.apply(bytes()))).await?;
         }
         let description = file.description().expect("names are short").as_ref().as_bytes().to_vec();
         self.store.objects.put(&self.prefix(blob).join("description"), description.into()).await?;
@@ -153,11 +165,20 @@ impl Media {
         Ok(description)
     }
 
-    /// Reads up to `most` bytes of each part.
-    fn read_parts(&self, blob: Blob, chain: &[Part], most: u64) -> BoxStream<'static, Result<Bytes, Error>> {
+    /// Reads a range of the upload.
+    fn read_parts(
+        &self,
+        blob: Blob,
+        chain: &[Part],
+        range: Range<u64>,
+    ) -> BoxStream<'static, Result<Bytes, Error>> {
+        let mut end: u64 = 0;
         let read = |Part { name, overlap, size }: &Part| {
-            let object = self.store.object(self.parts_prefix(blob).join(name.as_str()), *size);
-            object.read(*overlap..overlap.saturating_add(most).min(*size))
+            let start = end - overlap;
+            end = start + size;
+            let [from, to] =
+                [range.start, range.end].map(|at| at.saturating_sub(start).clamp(*overlap, *size));
+            self.store.object(self.parts_prefix(blob).join(name.as_str()), *size).read(from..to)
         };
         stream::iter(chain.iter().map(read).collect::<Vec<_>>()).flatten().boxed()
     }

@@ -182,6 +182,37 @@ export async function bodyLimit(s3) {
   await node.kill();
 }
 
+/** R2 refuses a second write to a name within a second, and Google's store lacks the deletion of several objects. */
+export async function strictStore(s3) {
+  const written = new Map();
+  const url = await proxy(s3, ({ method, url }) => {
+    if (/\?delete/.test(url)) return 501;
+    if (method !== "PUT") return false;
+    if (Date.now() - (written.get(url) ?? 0) < 1_000) return 429;
+    written.set(url, Date.now());
+  });
+  const node = await Node.start("strict", "node", `store = "${url}/strict"`, "--shards", "1");
+  const user = await User.start(node);
+  const bytes = randomBytes(6 << 20);
+  const message = await user.send(await user.ask("POST", `${user.chat}/files`, bytes));
+  assert.equal(await user.hashOf(message), await hashOf([bytes]));
+  await user.ask("DELETE", message);
+  await eventually(() => s3.checkEmpty("strict"));
+  await node.kill();
+}
+
+export async function sharedHost(s3) {
+  const settings = `store = "${s3.url}/shared"\n[accounts]\nsign_up = true\nurl = "http://127.0.0.1:1"`;
+  const node = await Node.start("shared", "node", settings, "--shards", "1");
+  const user = await User.start(node);
+  const { url } = await user.link(await user.send(await user.ask("POST", `${user.chat}/files`, Buffer.from("<html>"))));
+  assert.match(url, /^\/v1\/blobs\//);
+  const answer = await user.request("GET", url);
+  assert.match(answer.headers.get("content-security-policy"), /^sandbox;/);
+  assert.equal(await answer.text(), "<html>");
+  await node.kill();
+}
+
 export async function skew(s3) {
   const url = await proxy(s3, () => false, { "last-modified": new Date(Date.now() + 600_000).toUTCString() });
   const node = await Node.start("skew", "node", `store = "${url}/skew"`, "--shards", "1");

@@ -1,7 +1,7 @@
 // Runs all checks. The arguments are the size of the large file in MiB, its cuts, the first step at which the node is
 // killed, and the distance to the next one.
 
-import { backup, bodyLimit, downloads, outage, requests, series, skew } from "./bucket.mjs";
+import { backup, bodyLimit, downloads, outage, requests, series, sharedHost, skew, strictStore } from "./bucket.mjs";
 import { uploadWithCuts } from "./cuts.mjs";
 import { killAtEachStep } from "./kills.mjs";
 import { S3 } from "./rig.mjs";
@@ -16,6 +16,8 @@ const checks = {
   "a small upload takes few requests to S3": () => requests(s3),
   "while S3 is down, uploads are refused and text is sent": () => outage(s3),
   "a store that refuses only large bodies, or has another time, is reported": async () => void (await Promise.all([bodyLimit(s3), skew(s3)])),
+  "a store with the rules of R2 and of Google takes and deletes files": () => strictStore(s3),
+  "S3 serves no files under the host name of the chat app": () => sharedHost(s3),
   "a node that is killed loses no blob and leaves none": () => killAtEachStep(s3, { first, stride }),
 };
 // Only the long version has time for this one.

@@ -4,12 +4,12 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use axum::extract::State;
-use axum::http::{HeaderMap, HeaderName, StatusCode, header};
+use axum::http::{HeaderMap, HeaderName, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 use http_range_header::parse_range_header;
 use serde::Serialize;
 use throng_api_core::Bearer;
-use throng_media::{Grant, Variant, disposition, file_name, served_type};
+use throng_media::{Error, Grant, Variant, disposition, file_name, served_type};
 use throng_wire::attributes::File;
 use throng_wire::frame::Blob;
 use throng_wire::{ChannelId, Code, Seq};
@@ -92,8 +92,15 @@ pub(crate) async fn links_via(
     for file in caller.files_of(channel, seq).await? {
         let blob = Blob { tenant: caller.bearer.tenant, channel, id: file.id };
         media.note_named(blob);
-        let thumbnail =
-            Grant { blob, variant: Variant::Thumbnail, name: None, media_type: None, payer, expires_s };
+        let thumbnail = Grant {
+            blob,
+            variant: Variant::Thumbnail,
+            seq: Seq(seq),
+            name: None,
+            media_type: None,
+            payer,
+            expires_s,
+        };
         let name = file.name.as_deref().and_then(file_name);
         let media_type = Some(served_type(file.media_type.as_deref()).into());
         let url = caller
@@ -113,14 +120,20 @@ impl App {
     async fn url_of(&self, grant: &Grant, via: Via) -> Result<String, Problem> {
         let files = self.files()?;
         let direct = match via {
-            Via::Any => files
+            Via::Any if !self.shares_host_with(files.media.public_url()) => files
                 .media
                 .direct_url(grant, DOWNLOAD_URL_LIFE)
                 .await
                 .map_err(|error| self.problem_of(error))?,
-            Via::Node => None,
+            Via::Any | Via::Node => None,
         };
         Ok(direct.unwrap_or_else(|| PATH.replace("{grant}", &files.signer.sign_grant(grant))))
+    }
+
+    /// A bucket serves files without [`HEADERS`], so it must not do that under the host name of the chat app.
+    fn shares_host_with(&self, bucket: Option<&str>) -> bool {
+        let host = |url: &str| Some(url.parse::<Uri>().ok()?.host()?.to_ascii_lowercase());
+        self.url.as_deref().and_then(host).is_some_and(|own| bucket.and_then(host) == Some(own))
     }
 }
 
@@ -144,6 +157,7 @@ impl Caller {
     (status = 200, description = "The file, with its own type.", content((Binary = "application/octet-stream"), (Binary = "*/*"))),
     (status = 206, description = "The range.", content((Binary = "application/octet-stream"), (Binary = "*/*"))),
     (status = 403, description = "The URL has expired.", body = Problem),
+    (status = 404, description = "Its message was deleted.", body = Problem),
     (status = 416, description = "The range is not within the file.", body = Problem),
 ), params(
     ("Range" = Option<String>, Header, description = "One range of bytes (RFC 9110 §14.2)."),
@@ -157,6 +171,7 @@ pub(crate) async fn download_file(
     let files = app.files()?;
     let refusal = || Problem::new(Code::FORBIDDEN, "This URL has expired, or is not valid.");
     let grant = files.signer.verify_grant(&grant, now_s()).ok_or_else(refusal)?;
+    check_message(&app, &grant).await?;
     let object = files.media.open(grant.blob, grant.variant).await.map_err(|error| app.problem_of(error))?;
     let media_type = served_type(Some(match &grant.media_type {
         Some(stated) => stated,
@@ -185,6 +200,19 @@ pub(crate) async fn download_file(
         |(user, device)| Downloader::Person(Bearer { device, ..Bearer::of(grant.blob.tenant, user) });
     let body = app.throttled(grant.payer.map_or(Downloader::Exempt, person), object.read(range));
     Ok((status, HEADERS, own, part, body).into_response())
+}
+
+/// Checks that the message still has the file. The store keeps it until the collector comes.
+async fn check_message(app: &Arc<App>, &Grant { blob, seq, .. }: &Grant) -> Result<(), Problem> {
+    if seq == Seq(0) {
+        return Ok(());
+    }
+    let reader = Caller { app: Arc::clone(app), bearer: Bearer::service(blob.tenant) };
+    match reader.files_of(blob.channel, seq.0).await {
+        Ok(files) if files.iter().any(|file| file.id == blob.id) => Ok(()),
+        Err(problem) if !problem.is_final() => Err(problem),
+        _ => Err(app.problem_of(Error::NotFound)),
+    }
 }
 
 /// Returns the one range that a request asks for, which is empty if the file lacks it. For anything else, a server may send

@@ -7,10 +7,11 @@ use axum::extract::State;
 use axum::http::{HeaderName, header};
 use axum::response::{IntoResponse, Response};
 use serde::Deserialize;
+use throng_api_core::Bearer;
 use throng_database::Person;
-use throng_media::{Variant, served_type};
-use throng_wire::frame::{Blob, SetPhoto};
-use throng_wire::{BlobId, ChannelId, Code, Tenant};
+use throng_media::{Error, Variant, served_type};
+use throng_wire::frame::{Blob, SetPhoto, Summarize};
+use throng_wire::{BlobId, ChannelId, Code, Setting, Tenant, UserId};
 
 use super::places::Writing;
 use super::uploads::Wishes;
@@ -113,8 +114,28 @@ pub(crate) async fn download_photo(
     let blob = Blob { tenant: Tenant(place.tenant), channel: id(&owner)?, id: id(&photo)? };
     let failed = |error| app.problem_of(error);
     let object = app.files()?.media.open(blob, Variant::Portrait).await.map_err(failed)?;
+    if app.present_photo(blob.tenant, blob.channel).await? != Some(blob.id) {
+        return Err(failed(Error::NotFound));
+    }
     let media_type = served_type(Some(object.sniff().await.map_err(failed)?));
     let size = object.size;
     let own = [(header::CONTENT_TYPE, media_type.to_owned()), (header::CONTENT_LENGTH, size.to_string())];
     Ok((HEADERS, own, app.throttled(Downloader::Address(client), object.read(0..size))).into_response())
+}
+
+impl App {
+    /// Returns the photo that a person or a group has. The store keeps earlier ones until the collector comes.
+    async fn present_photo(&self, tenant: Tenant, owner: ChannelId) -> Result<Option<BlobId>, Problem> {
+        if let Some(store) = self.accounts_of(tenant).await?
+            && let Some(person) = store.people(&[UserId(owner.0)]).await?.pop()
+        {
+            return Ok(person.photo);
+        }
+        let summary =
+            self.ask(Bearer::service(tenant), Summarize { channel: owner, invitation: None }).await?;
+        Ok(Setting::read_all(summary.settings.as_ref())?.iter().find_map(|setting| match setting {
+            Setting::Avatar(avatar) => Setting::photo_in(avatar),
+            _ => None,
+        }))
+    }
 }
