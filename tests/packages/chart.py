@@ -53,6 +53,20 @@ class TheChart(unittest.TestCase):
         for wrong in ("nodes=2", "replicas=3", "image.repository=", "founders=4", "serviceMonitor.enabled=true"):
             self.assertRaisesRegex(AssertionError, wrong.split("=")[0], helm, "template", "--set", wrong)
 
+    def test_an_upgrade_never_confuses_the_ports_for_tcp_and_udp(self):
+        for name, is_applied in (("applied", True), ("patched", False)):
+            kubectl("create", "namespace", name)
+            upgrade = ("upgrade", "--install", f"--namespace={name}", f"--server-side={str(is_applied).lower()}")
+            helm(*upgrade)
+            helm(*upgrade, "--set=nodes=4")
+            for quic, expected in (("false", ["TCP"]), ("true", ["TCP", "UDP"])):
+                if not is_applied:
+                    self.assertRaisesRegex(AssertionError, "Delete that Service", helm, *upgrade, f"--set=service.quic={quic}")
+                    kubectl("delete", "service", "throng", f"--namespace={name}")
+                helm(*upgrade, f"--set=service.quic={quic}")
+                ports = get("service", "throng", f"--namespace={name}")["spec"]["ports"]
+                self.assertEqual([it["protocol"] for it in ports if it["port"] == 443], expected)
+
     def test_the_nodes_form_a_cluster_and_find_each_other_at_new_addresses(self):
         self.issue("--nodes=3", "--days=20")
         kubectl("create", "secret", "generic", "throng-files", "--from-literal=database=unused")

@@ -54,3 +54,25 @@ securityContext:
   readOnlyRootFilesystem: true
   capabilities: { drop: [ALL] }
 {{- end }}
+
+{{/*
+Stops an upgrade that would damage the Service of the clients. A patch on the client's side matches ports by their number
+alone, so it confuses TCP and UDP. A second Service for UDP would get another address, at which clients do not look for QUIC.
+*/}}
+{{- define "throng.checkPorts" -}}
+{{- $root := first . }}
+{{- $name := include "throng.name" $root }}
+{{- with lookup "v1" "Service" $root.Release.Namespace $name }}
+{{- $present := list }}
+{{- $wanted := list }}
+{{- $isApplied := false }}
+{{- range .spec.ports }}{{ $present = append $present (printf "%v/%s" .port .protocol) }}{{ end }}
+{{- range last $ }}{{ $wanted = append $wanted (printf "%v/%s" .port .protocol) }}{{ end }}
+{{- range .metadata.managedFields }}{{ if and (eq .manager "helm") (eq .operation "Apply") }}{{ $isApplied = true }}{{ end }}{{ end }}
+{{- $present = sortAlpha $present | join " " }}
+{{- $wanted = sortAlpha $wanted | join " " }}
+{{- if and (not $isApplied) (ne $present $wanted) (contains "UDP" (cat $present $wanted)) }}
+{{- fail (printf "Helm cannot patch the ports of the Service %s from %s to %s. Delete that Service and upgrade again. A load balancer may then get a new address." $name $present $wanted) }}
+{{- end }}
+{{- end }}
+{{- end }}

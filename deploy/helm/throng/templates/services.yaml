@@ -1,3 +1,12 @@
+{{- $ports := list (dict "name" "clients" "port" (int .Values.service.port) "targetPort" "clients" "protocol" "TCP") }}
+{{- if .Values.ingress.host }}
+{{- /* Some controllers would take port 443 for one that needs TLS. */}}
+{{- $ports = append $ports (dict "name" "http" "port" 80 "targetPort" "clients" "protocol" "TCP") }}
+{{- end }}
+{{- if .Values.service.quic }}
+{{- $ports = append $ports (dict "name" "quic" "port" (int .Values.service.port) "targetPort" "quic" "protocol" "UDP") }}
+{{- end }}
+{{- include "throng.checkPorts" (list . $ports) }}
 apiVersion: v1
 kind: Service
 metadata:
@@ -11,15 +20,7 @@ spec:
   externalTrafficPolicy: Local
   {{- end }}
   selector: {{- include (ternary "throng.nodeLabels" "throng.gatewayLabels" (empty .Values.gateways.count)) . | nindent 4 }}
-  ports:
-    - { name: clients, port: {{ .Values.service.port }}, targetPort: clients, protocol: TCP }
-    {{- if .Values.ingress.host }}
-    # Some controllers would take port 443 for one that needs TLS.
-    - { name: http, port: 80, targetPort: clients, protocol: TCP }
-    {{- end }}
-    {{- if .Values.service.quic }}
-    - { name: quic, port: {{ .Values.service.port }}, targetPort: quic, protocol: UDP }
-    {{- end }}
+  ports: {{ toJson $ports }}
 ---
 apiVersion: v1
 kind: Service
