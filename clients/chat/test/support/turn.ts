@@ -30,6 +30,7 @@ export async function startTurn(): Promise<Turn> {
     "../../deploy/turnserver.conf",
     `--static-auth-secret=${SECRET}`,
     "--no-tls",
+    "--no-cli",
     `--listening-port=${port}`,
     "--listening-ip=127.0.0.1",
     "--relay-ip=127.0.0.1",
