@@ -1,8 +1,4 @@
-//! Links the C++ library and the unwinder statically, so that the program needs only glibc (docs/decisions/0061). The load
-//! generator uses this script too.
-//!
-//! rustc asks for `-lstdc++` and `-lgcc_s` by name, so `-static-libstdc++` has no effect. Instead, the linker finds two scripts
-//! with those names first, and they lead to the archives.
+//! Gives the program the same native libraries however it is built. The load generator uses this script too.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -19,21 +15,60 @@ __attribute__((visibility("hidden"))) unsigned arc4random(void) {
 }
 "#;
 
+/// mimalloc has no setting for this at run time (docs/decisions/0010).
+const NO_LARGE_PAGES: &str = "-DMI_ENABLE_LARGE_PAGES=0";
+
 fn main() -> io::Result<()> {
     println!("cargo::rerun-if-env-changed=RUSTC_LINKER");
+    println!("cargo::rerun-if-env-changed=CFLAGS");
+    let folder = PathBuf::from(env::var_os("OUT_DIR").expect("cargo sets it"));
+    if !env::var("CFLAGS").is_ok_and(|flags| flags.contains(NO_LARGE_PAGES)) {
+        replace_allocator(&folder)?;
+    }
+    link_statically(&folder)
+}
+
+/// Compiles mimalloc again with our flag, because `cargo install --git` does not read `.cargo/config.toml`. The linker gets
+/// this copy first, and then needs nothing from that of the crate. With `MIMALLOC_VERBOSE=1`, it prints its build type.
+fn replace_allocator(folder: &Path) -> io::Result<()> {
+    let headers = PathBuf::from(env::var_os("DEP_MIMALLOC_INCLUDE_DIR").expect("libmimalloc-sys sets it"));
+    let mut compile = compiler();
+    compile.args(["-O3", "-fPIC", "-ftls-model=initial-exec", "-ffunction-sections", "-fdata-sections"]);
+    compile.args([
+        NO_LARGE_PAGES,
+        "-DMI_CMAKE_BUILD_TYPE=no_large_pages",
+        "-DMI_DEBUG=0",
+        "-DMI_BUILD_RELEASE",
+        "-DNDEBUG",
+    ]);
+    compile.arg("-I").arg(&headers).arg("-c").arg(headers.join("../src/static.c"));
+    run(compile.current_dir(folder))?;
+    run(Command::new("ar").current_dir(folder).args(["crs", "liballocator.a", "static.o"]))?;
+    println!("cargo::rustc-link-search=native={}", folder.display());
+    println!("cargo::rustc-link-lib=static:+whole-archive=allocator");
+    Ok(())
+}
+
+/// Links the C++ library and the unwinder statically, so that the program needs only glibc (docs/decisions/0061).
+///
+/// rustc asks for `-lstdc++` and `-lgcc_s` by name, so `-static-libstdc++` has no effect. Instead, the linker finds two scripts
+/// with those names first, and they lead to the archives.
+fn link_statically(folder: &Path) -> io::Result<()> {
     // Some distributions have a separate package for the archive. Without it, only `./x package` fails.
     if !["libstdc++.a", "libgcc_eh.a"].into_iter().all(is_installed) {
         return Ok(());
     }
-    let folder = PathBuf::from(env::var_os("OUT_DIR").expect("cargo sets it"));
     fs::write(folder.join("arc4random.c"), ARC4RANDOM)?;
-    if !compiler().current_dir(&folder).args(["-O2", "-fPIC", "-c", "arc4random.c"]).status()?.success() {
-        return Err(io::Error::other("cannot compile arc4random.c"));
-    }
+    run(compiler().current_dir(folder).args(["-O2", "-fPIC", "-c", "arc4random.c"]))?;
     fs::write(folder.join("libstdc++.so"), "INPUT(arc4random.o -l:libstdc++.a)\n")?;
     fs::write(folder.join("libgcc_s.so"), "GROUP(-lgcc_eh -lgcc)\n")?;
     println!("cargo::rustc-link-arg-bins=-L{}", folder.display());
     Ok(())
+}
+
+fn run(command: &mut Command) -> io::Result<()> {
+    let has_succeeded = command.status()?.success();
+    has_succeeded.then_some(()).ok_or_else(|| io::Error::other(format!("{command:?} has failed")))
 }
 
 fn is_installed(archive: &str) -> bool {

@@ -41,6 +41,7 @@ const STEPS: &[Step] = &[
     ("slow node", || throng_chaos::run(&["slow".to_owned()])),
     ("upgrade", || throng_chaos::run(&["upgrade".to_owned()])),
     ("packages", crate::package::night),
+    ("install", crate::package::install::run),
     ("same builds", simulator::builds_agree),
     ("planted", simulator::five_planted),
     ("sim", simulator::for_night),

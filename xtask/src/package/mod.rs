@@ -4,6 +4,7 @@
 
 mod deb;
 mod image;
+pub(crate) mod install;
 mod materials;
 mod tree;
 

@@ -50,7 +50,7 @@ pub(super) fn fill(tree: &Path, materials: &Materials) -> Result<String> {
 }
 
 /// Returns the newest `GLIBC_2.N` in the headers of a program, or an error if it needs another library.
-fn glibc_minor(headers: &str) -> Result<u32> {
+pub(super) fn glibc_minor(headers: &str) -> Result<u32> {
     for library in headers.lines().filter_map(|line| line.trim().strip_prefix("NEEDED")).map(str::trim) {
         ensure!(
             GLIBC.iter().any(|name| library.starts_with(name)),
