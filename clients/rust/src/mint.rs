@@ -17,7 +17,7 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::digest::{SHA256, digest};
 use ring::signature::{Ed25519KeyPair, KeyPair};
-use throng_wire::{DeviceId, Tenant};
+use throng_wire::{DeviceId, Epoch, Tenant};
 
 /// Issuer and audience of the tokens that Throng creates.
 const ISSUER: &str = "throng";
@@ -106,8 +106,25 @@ impl Minter {
         ttl_s: u64,
         is_colleague: bool,
     ) -> String {
+        self.mint_in_epoch(None, user, device, now_s, ttl_s, is_colleague)
+    }
+
+    /// Does the same as [`Minter::mint_for_account`]. With an epoch, a cluster that has the same keys and another history refuses
+    /// the token.
+    pub fn mint_in_epoch(
+        &self,
+        epoch: Option<Epoch>,
+        user: &str,
+        device: DeviceId,
+        now_s: u64,
+        ttl_s: u64,
+        is_colleague: bool,
+    ) -> String {
         let mut claims = self.claims(user, device, now_s, ttl_s);
         claims["throng_account"] = true.into();
+        if let Some(Epoch(epoch)) = epoch {
+            claims["throng_epoch"] = epoch.into();
+        }
         if is_colleague {
             claims["throng_colleague"] = true.into();
         }

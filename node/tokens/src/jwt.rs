@@ -43,6 +43,9 @@ pub(super) struct Payload {
     /// `true` in the tokens of accounts. Other issuers may use this name for anything.
     #[serde(default)]
     pub(super) throng_account: serde_json::Value,
+    /// The history epoch in which an account got the token. Version 0.1 leaves it out.
+    #[serde(default)]
+    pub(super) throng_epoch: serde_json::Value,
     /// `true` in those of colleagues.
     #[serde(default)]
     pub(super) throng_colleague: serde_json::Value,

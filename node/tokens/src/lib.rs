@@ -7,7 +7,7 @@
 //! | `tokens.rs`, `jwt.rs` | what a token must contain |
 //! | `kind.rs` | which tokens of other issuers give access |
 //! | `verified.rs` | whose signatures need no second check |
-//! | `not_before.rs` | which tokens a restore has ended |
+//! | `not_before.rs`, `kept_epoch.rs` | which tokens a restore has ended or kept |
 //! | `operator.rs` | which token authorizes requests to the operations port |
 //! | `files.rs` | how secret files are created |
 //!
@@ -18,6 +18,7 @@ mod files;
 mod issuer;
 mod jwk;
 mod jwt;
+pub mod kept_epoch;
 pub mod keyring;
 mod kind;
 mod limits;

@@ -9,14 +9,14 @@ use ring::{digest, hmac};
 use throng_client::mint::{SERVICE_AUDIENCE, SERVICE_PREFIX};
 use throng_gateway_core::{Claims, Denial};
 use throng_runtime::unix_millis;
-use throng_wire::{DeviceId, Reach, Tenant, UserId};
+use throng_wire::{DeviceId, Epoch, Reach, Tenant, UserId};
 
 use super::issuer::Issuer;
 use super::jwk::{Algorithm, PublicKey, read_set};
 use super::jwt::{Header, Parts, Payload, SKEW_MS, decoded};
 use super::keyring::{self, Half, Keyring};
 use super::verified::{Fingerprint, Verified};
-use super::{ISSUER, not_before};
+use super::{ISSUER, kept_epoch, not_before};
 use crate::Error;
 use crate::limits::CANDIDATE_KEYS_MAX;
 use crate::settings::{IssuerSettings, TokenSettings};
@@ -48,6 +48,7 @@ pub fn open_signed(token: &str, set: &[u8]) -> Option<serde_json::Value> {
 pub struct Tokens {
     dir: PathBuf,
     half: Half,
+    epoch: Option<Epoch>,
     settings: TokenSettings,
     trusted: Mutex<Arc<Trusted>>,
     /// Digest of the files when they were last read.
@@ -61,6 +62,7 @@ struct Trusted {
     others: Vec<Issuer>,
     /// Tokens issued before this time are refused, Unix seconds.
     not_before_s: u64,
+    kept_epoch: Option<Epoch>,
     /// Tokens that these keys have signed. Any change of the keys empties it.
     verified: Verified,
 }
@@ -78,7 +80,21 @@ impl Tokens {
     pub fn load_half(dir: &Path, settings: TokenSettings, half: Half) -> Result<Self, Error> {
         let read = Mutex::new(digest_of(dir, half, &settings));
         let trusted = Mutex::new(Arc::new(Trusted::read(dir, half, &settings, &[])?));
-        Ok(Self { dir: dir.to_owned(), half, settings, trusted, read, unknown_keys: AtomicU64::new(0) })
+        Ok(Self {
+            dir: dir.to_owned(),
+            half,
+            epoch: None,
+            settings,
+            trusted,
+            read,
+            unknown_keys: AtomicU64::new(0),
+        })
+    }
+
+    /// Binds the tokens of accounts to a history epoch, because a drill may have the keys of the live cluster.
+    #[must_use]
+    pub fn in_epoch(self, epoch: Epoch) -> Self {
+        Self { epoch: Some(epoch), ..self }
     }
 
     /// Reads the keys again if their files have changed. Keeps the old ones of the cluster or of an issuer if their files
@@ -116,7 +132,8 @@ impl Tokens {
     /// Issues a token of an account that all gateways of the cluster accept for this time.
     pub fn issue(&self, subject: &str, device: DeviceId, valid: Duration, is_colleague: bool) -> String {
         let now_s = unix_millis() / 1_000;
-        self.trusted().own.signer(now_s).mint_for_account(
+        self.trusted().own.signer(now_s).mint_in_epoch(
+            self.epoch,
             subject,
             device,
             now_s,
@@ -206,6 +223,10 @@ impl Tokens {
             return Err(Denial::TokenRestore);
         }
         let is_account = claims.iss == ISSUER && claims.throng_account == true;
+        let epoch = claims.throng_epoch.as_u64().filter(|_| is_account).map(Epoch);
+        if epoch.is_some() && epoch != self.epoch && epoch != trusted.kept_epoch {
+            return Err(Denial::TokenExpired); // the refresh then shows whether this cluster has the login
+        }
         // The subject of a bot is its id (SPEC W-ID-1).
         let bot = claims.sub.parse().ok().filter(|id: &UserId| is_account && id.is_program());
         Ok(Claims {
@@ -276,6 +297,7 @@ impl Trusted {
             own: Keyring::read_half(dir, settings.overlap, half)?,
             others,
             not_before_s: not_before::read(dir)?,
+            kept_epoch: kept_epoch::read(dir),
             verified: Verified::default(),
         })
     }
@@ -353,7 +375,7 @@ fn digest_of(dir: &Path, half: Half, settings: &TokenSettings) -> Vec<u8> {
     let own = keyring::files(dir, half).into_iter().flatten().map(|(_, path)| path);
     let others = settings.issuers.iter().map(|issuer| issuer.keys.clone());
     let mut digest = digest::Context::new(&digest::SHA256);
-    for path in own.chain(others).chain([dir.join(not_before::FILE)]) {
+    for path in own.chain(others).chain([not_before::FILE, kept_epoch::FILE].map(|name| dir.join(name))) {
         digest.update(path.as_os_str().as_encoded_bytes());
         digest.update(digest::digest(&digest::SHA256, &std::fs::read(&path).unwrap_or_default()).as_ref());
     }
