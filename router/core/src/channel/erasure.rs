@@ -1,17 +1,23 @@
 //! What the erasure of a person does in a channel. It consists of ordinary events, so clients, indexes and webhooks follow.
 
+use std::collections::BTreeMap;
+
 use bytes::Bytes;
-use throng_storage_core::state::StateRead;
+use throng_storage_core::state::{StateRead, Table};
 use throng_wire::Attributes;
 use throng_wire::event::EventKind;
 use throng_wire::frame::{ChannelClass, Role, SentRange};
 use throng_wire::ids::{MemberNo, Seq, ServerTs, UserId};
 
 use super::chain::content_hash;
+use super::event_row::decode_event;
 use super::{Channel, Disk, Draft};
 use crate::fatal::Fatal;
 use crate::salt::Salt;
-use crate::state::keys::Replica;
+use crate::state::keys::{self, Replica};
+
+/// Events read at a time.
+const SCAN_ROWS: usize = 1_000;
 
 impl Channel {
     /// `None` if the user never was a member.
@@ -20,6 +26,26 @@ impl Channel {
         let last = record.left.map_or(self.head, |left| left.seq);
         let first = if record.has_sent() { record.first_sent.max(self.floor) } else { last.next() };
         Ok(Some(SentRange { member: record.number, first, last, peer: self.peer_of(disk, user)? }))
+    }
+
+    /// Returns the messages among some stored events from `first` on, and the number after those events.
+    pub(crate) fn messages_by_sender(
+        &self,
+        (state, replica): Disk<'_>,
+        first: Seq,
+    ) -> Result<(BTreeMap<MemberNo, Vec<Seq>>, Seq), Fatal> {
+        let [from, to] = [first, self.head.next()].map(|seq| keys::event(replica, &self.id, seq));
+        let missing = || Fatal::CorruptRow("event range: a number is missing");
+        let mut messages = BTreeMap::<_, Vec<_>>::new();
+        let mut last = None;
+        for (key, value) in state.scan(Table::Events, &from, &to, SCAN_ROWS)? {
+            let event = decode_event(keys::seq_of_event(&key).ok_or_else(missing)?, &value)?.event;
+            if event.kind == EventKind::MESSAGE {
+                messages.entry(event.sender).or_default().push(event.seq);
+            }
+            last = Some(event.seq);
+        }
+        Ok((messages, last.ok_or_else(missing)?.next()))
     }
 
     /// Deletes a message in the name of its sender. Returns false if the member has no such message.

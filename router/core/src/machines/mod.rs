@@ -26,6 +26,7 @@ mod notifications;
 mod outgoing;
 mod read;
 mod repair;
+mod repeat;
 mod retention;
 mod seen;
 mod shard;
@@ -63,6 +64,7 @@ pub use named_blobs::NamedBlobs;
 pub use outgoing::Unsent;
 pub use read::{InboxView, PageView, ReadChannel, SettingsView};
 pub use repair::{Logins, keys_of_shard, repair, shard_of_key};
+pub use repeat::{Repeats, repeat};
 pub use retention::{Retention, RetentionBudget, RetentionRule};
 
 pub(crate) use apply::Decoded;

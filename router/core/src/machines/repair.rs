@@ -52,8 +52,7 @@ pub fn repair(
     logins: Logins,
     write: impl FnMut(&WriteBatch) -> Result<(), StateError>,
 ) -> Result<u64, Fatal> {
-    let machines = Machines::load(state, &first_replicas(shards), 0, MemoryLimits::default())?;
-    let mut repair = Repair { machines, write, logins, changes: 0, inbox_rows: 0 };
+    let mut repair = Repair::load(state, shards, logins, write)?;
     repair.release_pending_blobs()?;
     repair.scan(Repair::check_user_row)?;
     repair.scan(Repair::check_channel)?;
@@ -74,8 +73,8 @@ pub fn keys_of_shard(shard: ShardId) -> ([u8; 4], [u8; 4]) {
     keys::copy_range(Replica(shard.0))
 }
 
-struct Repair<S, W> {
-    machines: Machines<S>,
+pub(super) struct Repair<S, W> {
+    pub(super) machines: Machines<S>,
     write: W,
     logins: Logins,
     changes: u64,
@@ -83,8 +82,16 @@ struct Repair<S, W> {
 }
 
 impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W> {
+    pub(super) fn load(state: S, shards: u32, logins: Logins, write: W) -> Result<Self, Fatal> {
+        let machines = Machines::load(state, &first_replicas(shards), 0, MemoryLimits::default())?;
+        Ok(Self { machines, write, logins, changes: 0, inbox_rows: 0 })
+    }
+
     /// Passes the key and the value of every row of Objects to `check`, and writes all changes.
-    fn scan(&mut self, check: fn(&mut Self, &Bytes, &Bytes) -> Result<(), Fatal>) -> Result<(), Fatal> {
+    pub(super) fn scan(
+        &mut self,
+        check: impl Fn(&mut Self, &Bytes, &Bytes) -> Result<(), Fatal>,
+    ) -> Result<(), Fatal> {
         let (end, _) = keys::copy_range(Replica(self.machines.shard_count()));
         let mut from = keys::copy_range(Replica(0)).0.to_vec();
         loop {
@@ -111,7 +118,7 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
         (tenant, user): (Tenant, UserId),
         thread @ (id, first): (ChannelId, Seq),
     ) -> Result<(), Fatal> {
-        let channel = self.load(id)?;
+        let channel = self.channel(id)?;
         let newest = |channel: &Channel| {
             channel.newest_reply(&self.machines.state, self.replica_of(id), first, channel.head)
         };
@@ -152,7 +159,7 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
 
     /// Whether the owner of an inbox row is a present or former member of its channel.
     fn was_member(&self, id: ChannelId, user: &UserId, reported: Seq) -> Result<bool, Fatal> {
-        let Some(channel) = self.load(id)? else { return Ok(false) };
+        let Some(channel) = self.channel(id)? else { return Ok(false) };
         // The row began with one of the reported events.
         Ok(reported <= channel.head || channel.members.find(self.disk(id), user)?.is_some())
     }
@@ -160,7 +167,7 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
     /// Whether the channel has the message of a listed mention, and has deleted it exactly if the row retracts it.
     fn is_current(&self, mention: &Mention, is_retraction: bool) -> Result<bool, Fatal> {
         let &Mention { channel: id, seq, .. } = mention;
-        Ok(match self.load(id)?.filter(|channel| seq <= channel.head) {
+        Ok(match self.channel(id)?.filter(|channel| seq <= channel.head) {
             Some(channel) if seq < channel.floor => true,
             Some(channel) => {
                 channel.has_mentions(&self.machines.state, self.replica_of(id), seq)? != is_retraction
@@ -208,7 +215,7 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
 
     fn check_channel(&mut self, key: &Bytes, _: &Bytes) -> Result<(), Fatal> {
         let Some(id) = keys::channel_of_head(key) else { return Ok(()) };
-        let channel = self.load(id)?.expect("this is its head row");
+        let channel = self.channel(id)?.expect("this is its head row");
         let ever = channel.members.ever() as u32;
         for first in (1..=ever).step_by(RECOUNT_MEMBERS) {
             let members: Vec<_> = (first..=ever).take(RECOUNT_MEMBERS).map(MemberNo).collect();
@@ -269,7 +276,7 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
         self.count_change()
     }
 
-    fn count_change(&mut self) -> Result<(), Fatal> {
+    pub(super) fn count_change(&mut self) -> Result<(), Fatal> {
         self.changes += 1;
         self.machines.shrink();
         if self.changes.is_multiple_of(CHANGES_PER_BATCH) { self.flush() } else { Ok(()) }
@@ -286,12 +293,12 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
         self.machines.shard(ShardId::of_channel(&id, self.machines.shard_count())).replica
     }
 
-    fn load(&self, id: ChannelId) -> Result<Option<Channel>, Fatal> {
+    pub(super) fn channel(&self, id: ChannelId) -> Result<Option<Channel>, Fatal> {
         let machines = &self.machines;
         Channel::load(&machines.state, self.replica_of(id), id, machines.keyed, machines.shard_count())
     }
 
-    fn disk(&self, id: ChannelId) -> Disk<'_> {
+    pub(super) fn disk(&self, id: ChannelId) -> Disk<'_> {
         (&self.machines.state, self.replica_of(id))
     }
 

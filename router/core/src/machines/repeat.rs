@@ -1,0 +1,123 @@
+//! Repeats in a restored store the legal holds and the erasures that its backup may lack (decision 0147). No node serves yet, so
+//! the messages are never readable. The job of each erasure does the rest later.
+
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
+use throng_storage_core::state::{StateError, StateRead, WriteBatch};
+use throng_wire::ids::{ChannelId, MemberNo, Seq, ServerTs, ShardId, Tenant, UserId};
+
+use super::NoEffects;
+use super::repair::{Logins, Repair};
+use crate::channel::Channel;
+use crate::entry::{EraseMessages, Hold};
+use crate::fatal::Fatal;
+use crate::limits::RECOUNT_MEMBERS;
+use crate::state::keys;
+
+/// What has happened in the cluster that a backup is of.
+#[derive(Debug, Default)]
+pub struct Repeats {
+    /// When the hold of each channel was set or lifted, oldest first.
+    pub holds: BTreeMap<ChannelId, Vec<(ServerTs, bool)>>,
+    /// When each user was first erased.
+    pub erasures: BTreeMap<(Tenant, UserId), ServerTs>,
+}
+
+impl Repeats {
+    /// Whether a channel, as it is in the backup, was on hold at this time.
+    fn was_held(&self, channel: &Channel, at: ServerTs) -> bool {
+        let last = self.holds.get(&channel.id).and_then(|changes| changes.iter().rfind(|(ts, _)| *ts <= at));
+        last.map_or(channel.is_held, |(_, is_held)| *is_held)
+    }
+
+    /// When a user was erased. An erasure includes the person's programs.
+    fn erased_at(&self, tenant: Tenant, user: UserId) -> Option<ServerTs> {
+        let (first, last) = user.person().ids();
+        let related = self.erasures.range((tenant, first)..=(tenant, last));
+        related.filter(|((_, erased), _)| user.belongs_to(*erased)).map(|(_, ts)| *ts).min()
+    }
+}
+
+/// Changes a store after [`repair`](super::repair()), which compares the inboxes with the heads of the backup.
+///
+/// # Errors
+/// [`Fatal`] if the store cannot be read or written.
+pub fn repeat(
+    state: impl StateRead,
+    shards: u32,
+    repeats: &Repeats,
+    write: impl FnMut(&WriteBatch) -> Result<(), StateError>,
+) -> Result<(), Fatal> {
+    if repeats.holds.is_empty() && repeats.erasures.is_empty() {
+        return Ok(());
+    }
+    Repair::load(state, shards, Logins::Keep, write)?.scan(|repair, key, _| repair.repeat_in(key, repeats))
+}
+
+impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W> {
+    fn repeat_in(&mut self, key: &Bytes, repeats: &Repeats) -> Result<(), Fatal> {
+        let Some(id) = keys::channel_of_head(key) else { return Ok(()) };
+        let channel = self.channel(id)?.expect("this is its head row");
+        let is_held = repeats.was_held(&channel, ServerTs::MAX);
+        let (erased, first) = self.erased_senders(&channel, repeats, is_held)?;
+        if erased.is_empty() && is_held == channel.is_held {
+            return Ok(());
+        }
+        self.set_hold(id, false)?;
+        self.erase_from(&channel, &erased, first)?;
+        self.set_hold(id, is_held)
+    }
+
+    /// Returns the members whose messages have to go, and the first event that may be one. A hold keeps only the messages that it
+    /// has protected from the erasure.
+    fn erased_senders(
+        &self,
+        channel: &Channel,
+        repeats: &Repeats,
+        is_held: bool,
+    ) -> Result<(BTreeMap<MemberNo, UserId>, Seq), Fatal> {
+        let mut erased = BTreeMap::new();
+        let mut oldest = channel.head.next();
+        let ever = channel.members.ever() as u32;
+        for first in (1..=ever).step_by(RECOUNT_MEMBERS) {
+            let numbers: Vec<_> = (first..=ever).take(RECOUNT_MEMBERS).map(MemberNo).collect();
+            for member in channel.members.all_given(self.disk(channel.id), &numbers)? {
+                let at = repeats.erased_at(channel.tenant, member.user);
+                if member.has_sent() && at.is_some_and(|at| !(is_held && repeats.was_held(channel, at))) {
+                    erased.insert(member.number, member.user);
+                    oldest = oldest.min(member.first_sent);
+                }
+            }
+        }
+        Ok((erased, oldest.max(channel.floor)))
+    }
+
+    fn erase_from(
+        &mut self,
+        channel: &Channel,
+        erased: &BTreeMap<MemberNo, UserId>,
+        mut next: Seq,
+    ) -> Result<(), Fatal> {
+        let shard = ShardId::of_channel(&channel.id, self.machines.shard_count());
+        while next <= channel.head {
+            let (senders, after) = channel.messages_by_sender(self.disk(channel.id), next)?;
+            for (sender, messages) in senders {
+                let Some(&user) = erased.get(&sender) else { continue };
+                let command = EraseMessages { channel: channel.id, tenant: channel.tenant, user, messages };
+                self.machines.erase_messages(shard, channel.last_ts(), &command, &mut NoEffects)?;
+                self.machines.shard_mut(shard).is_dirty = true;
+                self.count_change()?;
+            }
+            next = after;
+        }
+        Ok(())
+    }
+
+    fn set_hold(&mut self, channel: ChannelId, is_held: bool) -> Result<(), Fatal> {
+        let shard = ShardId::of_channel(&channel, self.machines.shard_count());
+        self.machines.hold(shard, &Hold { channel, is_held })?;
+        self.machines.shard_mut(shard).is_dirty = true;
+        self.count_change()
+    }
+}
