@@ -104,6 +104,7 @@ fn run(command: Command, chat_app: StaticFiles) -> Result<(), Failure> {
         Command::Backup(args) => backup::run(&args),
         Command::Export(args) => export::run(&args),
         Command::Restore(args) => backup::restore::run(&args),
+        Command::ConfirmRestore(args) => operate::confirm_restore::run(&args),
         Command::AdoptFiles(args) => files::adopt(&args),
         Command::MoveAccounts(args) => move_accounts::run(&args),
         Command::Verify(args) => verify::run(&args),

@@ -26,6 +26,8 @@ pub enum Component {
     Certificate,
     Membership,
     Rules,
+    Ledger,
+    Restore,
     /// One that only a newer program has.
     #[serde(other)]
     Other,
@@ -59,6 +61,8 @@ impl Component {
             Self::Certificate => ("certificate", "A peer certificate is not renewed"),
             Self::Membership => ("membership", "A node runs without shards"),
             Self::Rules => ("rules", "The processes do not agree on a setting"),
+            Self::Ledger => ("ledger", "Erasures and legal holds are not recorded next to the backups"),
+            Self::Restore => ("restore", "Retention deletes nothing until the restore is confirmed"),
             Self::Other => ("other", "A component fails"),
         }
     }

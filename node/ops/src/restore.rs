@@ -59,6 +59,8 @@ pub struct Choices {
     pub backup: String,
     /// When that backup began, Unix milliseconds.
     pub backup_ms: u64,
+    /// Its history epoch.
+    pub backup_epoch: u64,
     pub replicas: u8,
     pub accounts: Accounts,
     pub has_files: bool,
@@ -105,6 +107,8 @@ pub enum Order {
     Prepare { names_blobs: bool },
     /// Give the database and the store of files to the new cluster. The accounts follow. It can be repeated.
     Commit,
+    /// Begin the erasures that the database lacks. The entries of a ledger follow, one on each line. It can be repeated.
+    Erase,
     /// Complete the data directory, and serve.
     Start,
 }

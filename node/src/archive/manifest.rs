@@ -55,6 +55,9 @@ pub(crate) struct Manifest {
     /// The sum of the log positions of all shards at its end. It grows until a cluster loses all its data.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) applied: Option<u64>,
+    /// Where the cluster records later erasures and legal holds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) ledger: Option<String>,
     /// The number of blobs that the rows name and the store had lost.
     pub(crate) lost_files: usize,
     /// Whether there are none, or the operator has accepted their loss.
@@ -248,6 +251,7 @@ mod tests {
             created_ms: 1_700_000_000_000,
             is_current: true,
             applied: Some(9),
+            ledger: None,
             lost_files: 0,
             is_complete: true,
             parts: vec![Checksum { bytes: 77, sha256: "00".into(), is_from_node: false }],

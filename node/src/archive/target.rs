@@ -15,7 +15,7 @@ use super::repository::Repository;
 use crate::error::Failure;
 
 /// Name of the manifest until it is complete. It is created first, so that two backups cannot share a place.
-const UNFINISHED: &str = "MANIFEST.unfinished";
+pub(crate) const UNFINISHED: &str = "MANIFEST.unfinished";
 
 /// Why a part was not copied.
 pub(crate) enum CopyError {

@@ -11,6 +11,7 @@
 //! The accounts come after the shards, so every user who appears in a channel has its account in the backup.
 
 mod inspect;
+mod ledger;
 pub(crate) mod move_accounts;
 mod nodes;
 pub(crate) mod restore;
@@ -129,6 +130,8 @@ fn write(
     if chain.map(Source::manifest).is_some_and(|old| (old.format, old.shards, old.epoch) != layout) {
         return Err(Error::Base(Failure::Runtime("the cluster has another data format or history".into())));
     }
+    let open_ledger = || ledger::open(&backup.operator, backup.nodes.first(), out, args.through_command);
+    let ledger = (summary.has_accounts != Some(false)).then(open_ledger);
     let all = backup.shards(summary.shards, (out, &mut target), base)?;
     let applied = backup.check_progress(summary.shards, last)?;
     let copied = all.iter().map(|it| it.blobs).sum::<usize>();
@@ -161,6 +164,7 @@ fn write(
         created_ms,
         is_current,
         applied,
+        ledger,
         lost_files: missing,
         is_complete: missing <= args.accept_lost_files,
         base,

@@ -134,6 +134,12 @@ pub(crate) struct RestoreArgs {
     /// Restore an incomplete backup that lacks up to this many files.
     #[arg(long, value_name = "N", default_value_t = 0)]
     pub(crate) accept_lost_files: usize,
+    /// The folder `ledger-…` with the erasures and legal holds since the backup, if it has moved.
+    #[arg(long, value_name = "DIR")]
+    pub(crate) ledger: Option<throng_media::Location>,
+    /// Go on if the ledger cannot be read. People who were erased after the backup then return, and later holds are lost.
+    #[arg(long)]
+    pub(crate) without_ledger: bool,
     /// Keep logins, tokens and push subscriptions. Those that ended after the backup become valid again.
     #[arg(long)]
     pub(crate) keep_logins: bool,

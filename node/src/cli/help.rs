@@ -10,7 +10,10 @@ const GROUPS: [(&str, &[&str]); 6] = [
     ("Accounts and tokens", &["user", "token", "rotate-key", "move-accounts"]),
     ("Observe", &["status", "top", "metrics"]),
     ("Operate a cluster", &["cluster", "drain", "hold", "clear-suspects", "confirm-clock"]),
-    ("Back up and verify", &["backup", "restore", "adopt-files", "verify", "db", "export"]),
+    (
+        "Back up and verify",
+        &["backup", "restore", "confirm-restore", "adopt-files", "verify", "db", "export"],
+    ),
 ];
 
 /// Returns the command line with the groups in its help.

@@ -110,6 +110,8 @@ pub(crate) enum Command {
     Export(ExportArgs),
     /// Restore a backup to a cluster that waits for it, or to the data directory of a single node.
     Restore(RestoreArgs),
+    /// Let retention delete again after a restore. Check the legal holds and the rules first.
+    ConfirmRestore(NodesArgs),
     /// Hand the store of files over to this cluster. Its previous owner can then only read it. Never do this in a drill.
     AdoptFiles(ClusterOpsArgs),
     /// Move the accounts of a stopped node from its embedded database to PostgreSQL.

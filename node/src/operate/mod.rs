@@ -3,6 +3,7 @@
 mod bundle;
 pub(crate) mod clock;
 pub(crate) mod config;
+pub(crate) mod confirm_restore;
 pub(crate) mod db;
 pub(crate) mod doctor;
 pub(crate) mod drain;

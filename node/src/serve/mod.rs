@@ -187,6 +187,7 @@ async fn serve(
     if let Some((router, after)) = sources.router.clone().zip(config.replace_after) {
         Replacement { node: config.node, after, router, sources: Arc::clone(&sources) }.start()?;
     }
+    tokio::spawn(ops::confirmation::suspend_rules(Arc::clone(&admin)));
     claim::watch_founding(config, Arc::clone(&sources));
     let rules =
         Rules::start(config, &sources, Arc::clone(&reporter), node.http.as_ref().map(HttpRole::policy))?;
@@ -296,7 +297,8 @@ impl Node {
         let half = token_key::usable_half(config)?;
         let claim = claim::settle(config, cluster.history()).await;
         let claim = claim.inspect_err(|_| router.take().into_iter().for_each(RouterRole::stop))?;
-        let tokens = Arc::new(Tokens::load_half(&config.keys, config.tokens.clone(), half)?);
+        let tokens =
+            Arc::new(Tokens::load_half(&config.keys, config.tokens.clone(), half)?.in_epoch(cluster.epoch));
         let refusals = Arc::<Refusals>::default();
         issuers::follow(&config.tokens.issuers, &tokens, &refusals);
         let access = Arc::new(Access::load(config)?);

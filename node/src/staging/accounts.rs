@@ -1,12 +1,12 @@
 //! The database of a restored cluster.
 
-use std::io::{BufReader, Read};
+use std::io::{BufRead, BufReader, Read};
 use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use throng_database::transfer::{Import, Page};
-use throng_database::{Claim, Database, Owner, Right};
+use throng_database::{Claim, Database, LedgerAction, LedgerEntry, Owner, Right, Store};
 use throng_ops::restore::{Accounts, Plan};
 use throng_wire::ClusterId;
 
@@ -63,6 +63,21 @@ pub(super) async fn commit(database: &Database, plan: &Plan, dir: &Path, pages: 
         }
         Accounts::Fill => fill(database, plan, BufReader::new(pages)).await,
     }
+}
+
+/// Begins the erasures of a ledger in the database that [`commit`] has given to the new cluster.
+pub(super) async fn erase(database: &Database, plan: &Plan, entries: impl Read) -> Result<()> {
+    let has_database = matches!(plan.choices.accounts, Accounts::Fill | Accounts::Adopt(_));
+    let Some(store) = Store::new(database).filter(|_| has_database) else { return Ok(()) };
+    for line in BufReader::new(entries).lines() {
+        let Some(LedgerAction::Erase { of, is_own }) = LedgerEntry::parse(&line?).map(|entry| entry.action)
+        else {
+            bail!("an entry is not an erasure");
+        };
+        store.repeat_erasure(of, is_own, history(plan).epoch).await?;
+    }
+    store.close().await;
+    Ok(())
 }
 
 async fn fill(database: &Database, plan: &Plan, mut pages: BufReader<impl Read>) -> Result<()> {

@@ -2,7 +2,7 @@
 //! waits for them or in the command itself.
 //!
 //! ```text
-//!   empty ─ Begin ─► open ─ Write, Blob, Scan … Prepare ─► prepared ─ Commit (first node), Start ─► data directory
+//!   empty ─ Begin ─► open ─ Write, Blob, Scan … Prepare ─► prepared ─ Commit, Erase (first node), Start ─► data directory
 //! ```
 //!
 //! Only the state `prepared` outlasts the process. Begin discards it.
@@ -23,13 +23,14 @@ use throng_ops::restore::{Accounts, Order, Plan, Request};
 use throng_runtime::{create_private_dir, unix_millis};
 use throng_storage::{FORMAT_VERSION, OpenOptions, Opened, RocksState};
 use throng_storage_core::state::{Change, StateRead};
-use throng_tokens::{KEY_FILE, keyring, not_before, write_private};
+use throng_tokens::{KEY_FILE, kept_epoch, keyring, not_before, write_private};
 use throng_wire::{ClusterId, Epoch, History, NodeId};
 use tokio::runtime::Runtime;
 
 pub(crate) use self::log::first_row;
 use crate::settings::media::{MEDIA_RECORD, store_options};
 use crate::stored_clock::Stored;
+use crate::unconfirmed::UNCONFIRMED;
 
 /// The folder in the data directory that holds everything until it is complete. It is inside, because the data directory
 /// may be a mount point.
@@ -111,6 +112,7 @@ impl Staging {
                 self.prepare(epoch, names_blobs).context("cannot complete the data")?
             }
             Order::Commit => self.commit(epoch, payload)?,
+            Order::Erase => self.erase(epoch, payload).context("cannot repeat the erasures")?,
             Order::Start => self.start(epoch).context("cannot complete the data directory")?,
         }
         Ok(batch::encode(&rows))
@@ -247,6 +249,7 @@ impl Staging {
         storage.state.flush_all()?;
         log::begin(storage, &plan)?;
         Stored::off_since(plan.choices.backup_ms.min(unix_millis())).write(&self.dir)?;
+        write_private(&self.dir.join(UNCONFIRMED), &[])?;
         if plan.choices.accounts != Accounts::None {
             Claim::remember(&self.dir, &Owner { history: history(&plan), id: String::new() })?;
         }
@@ -258,8 +261,9 @@ impl Staging {
             keyring::unpack(&self.to.keys, &keys)?;
         }
         if has_writable_keys {
-            if !plan.choices.keeps_logins {
-                not_before::write(&self.to.keys)?;
+            match plan.choices.keeps_logins {
+                true => kept_epoch::write(&self.to.keys, Epoch(plan.choices.backup_epoch))?,
+                false => not_before::write(&self.to.keys)?,
             }
             File::open(&self.to.keys)?.sync_all()?;
         }
@@ -285,6 +289,14 @@ impl Staging {
         runtime()?.block_on(accounts).context("cannot restore the accounts")?;
         store.map(|(media, _)| self.runtime.block_on(media.adopt())).transpose()?;
         Ok(())
+    }
+
+    fn erase(&self, epoch: u64, entries: impl Read) -> Result<()> {
+        let plan = self.prepared(epoch)?;
+        if self.dir.join(STARTING).exists() {
+            return Ok(());
+        }
+        runtime()?.block_on(accounts::erase(&self.to.database, &plan, entries))
     }
 
     /// Moves everything into the data directory. FORMAT comes last, because it makes the directory one that a node accepts.

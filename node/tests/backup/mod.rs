@@ -3,6 +3,7 @@
 mod accounts;
 mod cluster;
 mod layout;
+mod ledger;
 mod mistakes;
 mod people;
 

@@ -193,6 +193,7 @@ fn a_restore_on_a_machine_whose_clock_is_ahead_deletes_nothing() {
     assert_eq!(crate::rig::run(&mut restore).code, Some(0));
     let node = start(new.path(), &clock);
     node.await_headline("was off for 400 days");
+    assert_eq!(node.operate(&["confirm-restore"]).code, Some(0));
     let mut alice = Person::log_in(&node, "alice");
     alice.write(&chat, "newest");
     await_retention(&mut alice);

@@ -18,7 +18,7 @@ use crate::{assert_refused, path};
 fn entries(dir: &Path) -> Vec<PathBuf> {
     let mut found: Vec<_> =
         fs::read_dir(dir).into_iter().flatten().flatten().map(|entry| entry.path()).collect();
-    found.retain(|entry| !entry.ends_with(".lock"));
+    found.retain(|entry| !entry.ends_with(".lock") && !path(entry).contains("/ledger-"));
     found.sort();
     found
 }

@@ -14,7 +14,7 @@ use crate::rig::{self, Node, PATIENCE};
 const READS: &str =
     "/ /ops.js /runbook /status /cluster /metrics /latency.hlog /overview /overview/node /settled/node";
 
-const CHANGES: &str = "/users /backup /drain /drain/undo /clock/confirm /files/adopt /cluster /verify /scrub /hold \
+const CHANGES: &str = "/users /backup /ledger /restore/confirm /drain /drain/undo /clock/confirm /files/adopt /cluster /verify /scrub /hold \
     /clear-suspects /search/rebuild /transfer /settings /settings/reload";
 
 pub(super) fn connect(ops: &str, keys: &Path, token: &str) -> Connection {

@@ -54,6 +54,7 @@ pub use app::policy::{FactorRule, LoginPolicy};
 pub use app::poll_counters::PollCounters;
 pub use connection::Connection;
 pub use host::{Answered, Host, Received, Uplink};
+pub use personal::ledger::{LedgerLag, write_ledgers};
 pub use server::{Port, Service};
 pub use throng_api_core::discovery::{Known, Reach, Region, Regions};
 pub use throng_api_core::limits::REGION_NETWORKS_MAX;

@@ -501,6 +501,12 @@ pub const REPORT_COMMENT_CHARS: usize = 500;
 /// How often a process looks for jobs, and the pause after a failure.
 pub const JOB_POLL: Duration = Duration::from_secs(2);
 
+/// Time limit for writing to a ledger. The request for an erasure waits for it.
+pub const LEDGER_TURN: Duration = Duration::from_secs(3);
+
+/// An entry that is older counts as a failure. By then, each process that reaches its ledger has had a [`JOB_POLL`] and a turn.
+pub const LEDGER_DELAY_MAX: Duration = Duration::from_secs(6);
+
 /// How long a job runs before others get a turn. A shard that does not answer fails within it.
 pub const JOB_TURN: Duration = Duration::from_secs(15);
 

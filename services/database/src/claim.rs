@@ -152,6 +152,19 @@ impl Claim {
         Ok(known? == founded_ms)
     }
 
+    /// Connects to a database for a single task, and changes nothing. The caller closes the store.
+    ///
+    /// # Errors
+    /// Why the database cannot be used.
+    pub async fn connect(&self, database: &Database) -> Result<Option<Store>, Unfit> {
+        let Some(store) = Store::new(database) else { return Ok(None) };
+        let checked = async { self.check(store.owner().await?).map(drop) }.await;
+        if checked.is_err() {
+            store.close().await;
+        }
+        checked.map(|()| Some(store))
+    }
+
     /// Prepares the tables, unless the database is the wrong one.
     pub(crate) async fn open(&self, store: &Store) -> Result<(), Unfit> {
         let right = self.state().right;

@@ -91,7 +91,8 @@ impl Store {
         self.0.migrate(migrator()).await
     }
 
-    pub(crate) async fn close(&self) {
+    /// Closes all connections.
+    pub async fn close(&self) {
         self.0.close().await;
     }
 }
@@ -109,6 +110,7 @@ fn migrator() -> Migrator {
         ("administration", include_str!("../migrations/7-administration.sql")),
         ("certificates", include_str!("../migrations/8-certificates.sql")),
         ("empty erasures", include_str!("../migrations/9-empty-erasures.sql")),
+        ("ledger", include_str!("../migrations/10-ledger.sql")),
     ];
     let steps = (1..).zip(steps).map(|(number, (name, sql))| {
         Migration::new(number, name.into(), MigrationType::Simple, sql.into_sql_str(), false)

@@ -155,5 +155,11 @@ pub const TENANT_ERASURES_MAX: u64 = 100;
 /// Channels of an erasure that are read from the database at a time.
 pub const ERASURE_CHANNELS: u32 = 256;
 
+/// Places with backups at which a cluster keeps a ledger. Each erasure and each hold is written to all of them.
+pub const LEDGERS_MAX: usize = 16;
+
+/// Entries for a ledger that are read from the database at a time.
+pub(crate) const LEDGER_PAGE: u32 = 256;
+
 /// Parameters of one statement. SQLite finds each by a linear search, so a thousand take about 20 ms.
 pub(crate) const PARAMETERS_MAX: usize = 100;

@@ -40,6 +40,8 @@ const TABLES: &[(&str, &[&str])] = &[
     ("retention_rules", &["tenant", "channel"]),
     ("grants", &["tenant", "user_id"]),
     ("retired_names", &["digest"]),
+    ("ledgers", &["location"]),
+    ("ledger_queue", &["location", "entry"]),
     ("ownership", &["place"]),
     ("certificates", &["name"]),
 ];

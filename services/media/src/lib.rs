@@ -22,6 +22,7 @@ mod error;
 mod expected;
 mod folder;
 mod heartbeat;
+mod ledger;
 pub mod limits;
 mod location;
 mod names;
@@ -39,6 +40,7 @@ use throng_wire::History;
 use tokio::sync::Semaphore;
 
 pub use error::Error;
+pub use ledger::Ledger;
 pub use location::{BadLocation, BucketUrl, Location};
 pub use names::{disposition, file_name, is_picture, served_type};
 pub use signed::{Grant, Signer, Upload};

@@ -223,7 +223,7 @@ impl Media {
     }
 
     /// Returns false if the store is unused, and [`Error::Foreign`] if another cluster uses it.
-    async fn is_own(&self) -> Result<bool, Error> {
+    pub(crate) async fn is_own(&self) -> Result<bool, Error> {
         let asked = Instant::now();
         let was_own = self.ownership.seen().was_own; // another request may take the store meanwhile
         let mut owner = self.owner().await?;

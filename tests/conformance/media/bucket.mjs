@@ -101,7 +101,7 @@ export async function series(s3) {
     assert.match(made.stdout, new RegExp(`^2 shards.*-${kind}\\n`), made.stdout + made.stderr);
   }
   await node.kill();
-  assert.equal(new Set((await s3.keys("series")).map((key) => key.split("/")[1])).size, 2);
+  assert.equal(new Set((await s3.keys("series")).map((key) => key.split("/")[1])).size, 3, "two backups and their ledger");
   assert.match(throng("backup", "list", `${s3.url}/series`).stdout, /-full\n +\d+ bytes.*\n.*-incremental\n +\d+ bytes/);
   assert.match(throng("backup", "check", `${s3.url}/series`).stdout, /4 files are intact/);
   fs.mkdirSync(`${folder}/newest`);

@@ -1,14 +1,15 @@
 //! `throng restore`: fills a cluster that waits for it, or the data directory of a single node (decision 0076).
 //!
 //! ```text
-//!   check the backup and the nodes ─► each shard to its replicas, blobs ─► repair the inboxes ─► all nodes are prepared
-//!   ─► the first node takes the database and the store of files ─► the nodes start
+//!   check the backup and the nodes ─► each shard to its replicas, blobs ─► repair the inboxes ─► repeat the ledger
+//!   ─► all nodes are prepared ─► the first node takes the database and the store of files ─► the nodes start
 //! ```
 //!
-//! A command that is interrupted on the first line begins again with a new epoch. One on the second line continues.
+//! A command that is interrupted before all nodes are prepared begins again with a new epoch. A later one continues.
 
 mod cache;
 mod cluster;
+mod ledger;
 mod node;
 mod plan;
 mod report;
@@ -25,7 +26,7 @@ use throng_media::backup::Packed;
 use throng_ops::client;
 use throng_ops::members::POLL_EVERY;
 use throng_ops::restore::{Accounts, Choices, Order, Plan};
-use throng_router_core::machines::{Logins, repair};
+use throng_router_core::machines::{Logins, Repeats, repair, repeat};
 use throng_runtime::{noteln, outln};
 use throng_storage_core::state::WriteBatch;
 use throng_wire::ShardId;
@@ -33,6 +34,7 @@ use throng_wire::frame::Blob;
 
 use self::cache::Cache;
 use self::cluster::Cluster;
+use self::ledger::Entries;
 use self::node::Node;
 use super::count_accounts;
 use crate::archive::manifest::{ACCOUNTS, Manifest, part_name};
@@ -63,9 +65,11 @@ pub(crate) fn run(args: &RestoreArgs) -> Result<(), Failure> {
     source.check(!args.without_files)?;
     let keys = keys(manifest, &args.token_key)?.unwrap_or_default();
     let (accounts, count) = open_accounts(&source)?.unzip();
+    let ledger = Entries::read(args, manifest)?;
     let choices = Choices {
         backup: manifest.checksum(),
         backup_ms: manifest.created_ms,
+        backup_epoch: manifest.epoch,
         replicas: args.replicas,
         accounts: match (count, args.without_accounts) {
             _ if args.adopt_database => Accounts::Adopt(manifest.cluster.clone()),
@@ -82,7 +86,7 @@ pub(crate) fn run(args: &RestoreArgs) -> Result<(), Failure> {
     let unfinished =
         if args.data_dir.exists() { args.data_dir.join(UNFINISHED) } else { args.data_dir.clone() };
     let nodes = if is_local { vec![Node::local(args, &choices)?] } else { node::find(args, &choices)? };
-    let restored = restore(&nodes, &source, choices, &keys, accounts);
+    let restored = restore(&nodes, &source, choices, &keys, accounts, &ledger);
     drop(nodes);
     if restored.is_err() && is_local && prepared(&args.data_dir).is_none() {
         let _ = fs::remove_dir_all(unfinished); // otherwise the next attempt removes it
@@ -152,6 +156,7 @@ fn restore(
     choices: Choices,
     keys: &[u8],
     accounts: Option<File>,
+    ledger: &Entries,
 ) -> Result<Plan, Failure> {
     let plan = if let Some(plan) = plan::unfinished(nodes, &choices) {
         outln!("continuing an interrupted restore, which has copied all shards");
@@ -164,7 +169,7 @@ fn restore(
         // A node may be restored next to the command.
         let room = memory::available(MemoryLimit::find(None, false).ok().flatten().as_ref()) / 4;
         let cache = RefCell::new(Cache::new(plan.shards, room as usize));
-        fill(Cluster { plan: &plan, nodes, cache: &cache }, source, &metadata)?;
+        fill(Cluster { plan: &plan, nodes, cache: &cache }, source, &metadata, &ledger.repeats())?;
         plan
     };
     // A first node that serves has taken this step.
@@ -173,6 +178,7 @@ fn restore(
             Some(file) => first.order(plan.epoch, Order::Commit, file)?,
             None => first.order(plan.epoch, Order::Commit, io::empty())?,
         };
+        first.order(plan.epoch, Order::Erase, ledger.erasures().as_bytes())?;
     }
     for node in nodes {
         node.order(plan.epoch, Order::Start, io::empty())?;
@@ -181,7 +187,12 @@ fn restore(
 }
 
 /// Sends the rows and the blobs, until all nodes are prepared.
-fn fill(cluster: Cluster<'_>, source: &Source, metadata: &WriteBatch) -> Result<(), Failure> {
+fn fill(
+    cluster: Cluster<'_>,
+    source: &Source,
+    metadata: &WriteBatch,
+    repeats: &Repeats,
+) -> Result<(), Failure> {
     let Plan { shards, ref choices, .. } = *cluster.plan;
     let mut files = 0;
     let mut names_blobs = false;
@@ -206,6 +217,8 @@ fn fill(cluster: Cluster<'_>, source: &Source, metadata: &WriteBatch) -> Result<
     let repaired = repair(cluster, shards, logins, |batch| cluster.write(batch));
     let repaired = repaired.map_err(|error| Failure::runtime("cannot repair the inboxes", error))?;
     outln!("{repaired} inbox rows recomputed from their channels");
+    repeat(cluster, shards, repeats, |batch| cluster.write(batch))
+        .map_err(|error| Failure::runtime("cannot repeat the erasures and the legal holds", error))?;
     cluster.prepare(names_blobs)
 }
 

@@ -38,7 +38,9 @@ pub(super) fn print(args: &RestoreArgs, source: &Source, plan: &Plan, accounts: 
         Accounts::None => outln!("the backup has no accounts"),
         Accounts::Fill => outln!("{accounts} accounts restored to {database}"),
         Accounts::Adopt(_) => outln!("the accounts stay as they are in {database}"),
-        Accounts::Later => outln!("accounts not restored; start the first node once with --adopt-database"),
+        Accounts::Later => outln!(
+            "accounts not restored; start the first node once with --adopt-database, and repeat the erasures that its database lacks"
+        ),
     }
     if let Some(store) = &args.files {
         outln!("set media.store to {store}");
@@ -51,16 +53,17 @@ pub(super) fn print(args: &RestoreArgs, source: &Source, plan: &Plan, accounts: 
     }
     let keys = if is_local { in_data_dir("keys") } else { "the keys directory of each node".to_owned() };
     match choices.has_keys {
-        true => outln!(
-            "keys restored to {keys}; the old cluster accepts their tokens, so use --without-token-key for a drill"
-        ),
+        true => outln!("keys restored to {keys}"),
         false => outln!(
-            "no keys restored: except in a drill, copy the old {KEY_FILE} to {keys}. Without it, a node creates a new key and refuses all \
-             tokens issued earlier"
+            "no keys restored: except in a drill, copy the old {KEY_FILE} to {keys}. A new key refuses all \
+             tokens issued earlier. With it, a request that repeats an Idempotency-Key from before the restore stores its message or creates its group again"
         ),
     }
     outln!(
-        "legal holds, erasures and `throng user retention` are as in the backup; those rules wait for an hour after the start"
+        "retention deletes nothing until you run `throng confirm-restore`; the rules of `throng user retention` are as in the backup"
+    );
+    outln!(
+        "make a backup once the cluster serves: only then does it record erasures and legal holds in a ledger of its own"
     );
     match choices.keeps_webhooks {
         _ if choices.accounts != Accounts::Fill => {}

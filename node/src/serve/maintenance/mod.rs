@@ -1,10 +1,9 @@
-//! Maintenance of a node: comparison of replicas, scrubs, legal holds and leadership transfers.
+//! Maintenance of a node: comparison of replicas, scrubs and leadership transfers.
 //!
 //! ```text
 //!   throng verify ──► POST /verify SHARD INDEX   hashes a replica at one log entry                (replica.rs)
 //!                 └─► POST /scrub MB/S           verifies all checksums of log and state          (scrub.rs)
 //!   throng clear-suspects ─► POST /clear-suspects SHARD …   trusts suspect replicas again         (operate.rs)
-//!   throng hold ────► POST /hold CHANNEL on|off  sent to the leader of the shard                  (operate.rs)
 //!   throng search ──► POST /search/rebuild       builds a new search index                        (search.rs)
 //!   the schedule ───► a scrub once a week                                                         (scrub.rs)
 //!                └──► a purge of the log twice a week                                             (purge.rs)
@@ -32,6 +31,10 @@ mod scrub;
 pub(crate) mod search;
 mod stamp;
 
+/// The refusal of a request that needs the shards.
+pub(crate) const NO_STORAGE: &str =
+    "this node does not have the storage role; send the request to one that does";
+
 /// The state that maintenance requests share.
 #[derive(Clone)]
 pub(crate) struct Maintenance {
@@ -56,7 +59,6 @@ pub(crate) fn routes(maintenance: Option<Maintenance>) -> Router {
     Router::new()
         .route("/verify", post(|maintenance, body| on_thread(maintenance, body, replica::answer)))
         .route("/scrub", post(|maintenance, body| on_thread(maintenance, body, scrub::answer)))
-        .route("/hold", post(|maintenance, body| on_thread(maintenance, body, operate::answer_hold)))
         .route(
             "/clear-suspects",
             post(|maintenance, body| on_thread(maintenance, body, operate::answer_clear_suspects)),
@@ -77,10 +79,7 @@ async fn on_thread(
 ) -> impl IntoResponse {
     let said = tokio::task::spawn_blocking(move || match &maintenance {
         Some(maintenance) => answer(maintenance, body.trim()),
-        None => Err((
-            StatusCode::CONFLICT,
-            "this node does not have the storage role; send the request to one that does".into(),
-        )),
+        None => Err((StatusCode::CONFLICT, NO_STORAGE.into())),
     });
     match said.await {
         Ok(Ok(text)) => (StatusCode::OK, text),

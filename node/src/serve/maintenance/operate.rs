@@ -1,6 +1,4 @@
-//! Requests of an operator that change a shard: legal holds, leadership transfers, and trust in suspect replicas.
-
-use std::time::{Duration, Instant};
+//! Requests of an operator that change a shard: leadership transfers, and trust in suspect replicas.
 
 use axum::http::StatusCode;
 use crossbeam_channel::bounded;
@@ -8,41 +6,9 @@ use throng_ops::client::OPERATE_TIMEOUT;
 use throng_router::RouterInput;
 use throng_router_core::Operation;
 use throng_wire::code::Code;
-use throng_wire::{ChannelId, NodeId, ShardId};
+use throng_wire::{NodeId, ShardId};
 
 use super::{Maintenance, Reply, bad_request, no_answer};
-
-/// How long a hold waits in a new cluster for the nodes to register their versions.
-const VERSION_WAIT: Duration = Duration::from_secs(2);
-
-/// Pause between two attempts during [`VERSION_WAIT`].
-const VERSION_LOOK_EVERY: Duration = Duration::from_millis(50);
-
-/// Handles `POST /hold`. The body is `CHANNEL on` or `CHANNEL off`.
-pub(super) fn answer_hold(maintenance: &Maintenance, body: &str) -> Reply {
-    let usage = || bad_request("expected CHANNEL on or CHANNEL off");
-    let (id, state) = body.split_once(' ').ok_or_else(usage)?;
-    let channel: ChannelId = id.parse().map_err(|_| usage())?;
-    let is_held = match state {
-        "on" => true,
-        "off" => false,
-        _ => return Err(usage()),
-    };
-    let until = Instant::now() + VERSION_WAIT;
-    loop {
-        match operate(maintenance, Operation::Hold { channel, is_held }) {
-            Err((StatusCode::CONFLICT, _)) if Instant::now() < until => {
-                std::thread::sleep(VERSION_LOOK_EVERY)
-            }
-            Err(refusal) => return Err(refusal),
-            Ok(()) => break,
-        }
-    }
-    Ok(match is_held {
-        true => format!("{channel} is on hold: retention deletes nothing from it\n"),
-        false => format!("{channel} is no longer on hold\n"),
-    })
-}
 
 /// Handles `POST /transfer`. Each line of the body is `SHARD NODE`. Starts to transfer the leadership of each shard and
 /// answers with the number of transfers started. Skips shards that this node does not lead or is already transferring.

@@ -21,7 +21,7 @@ use crossbeam_channel::{Receiver, TryRecvError};
 use futures_util::stream::{poll_fn, unfold};
 use futures_util::{StreamExt, TryStreamExt};
 use throng_database::transfer::{Export, Page};
-use throng_database::{Claim, Database};
+use throng_database::{Claim, Database, Store};
 use throng_media::Media;
 use throng_observability::audit::requests::UNRECORDED;
 use throng_ops::backup::{Order, Summary};
@@ -38,7 +38,7 @@ use throng_wire::{Epoch, History, ShardId, Tenant};
 use tokio::sync::{Notify, mpsc};
 
 use super::Admin;
-use crate::serve::maintenance::{Maintenance, operate};
+use crate::serve::maintenance::{Maintenance, NO_STORAGE, operate};
 use crate::serve::roles::http;
 use crate::settings::config::Config;
 
@@ -58,7 +58,7 @@ type Refusal = (StatusCode, String);
 
 /// The sources of a backup other than the shards.
 pub(crate) struct Source {
-    epoch: Epoch,
+    pub(super) epoch: Epoch,
     pub(super) keys: PathBuf,
     pub(super) data_dir: PathBuf,
     database: Database,
@@ -78,6 +78,14 @@ impl Source {
             store,
             is_gateway: config.gateway,
         }
+    }
+
+    /// Connects to the database of accounts, if this node has one. The caller closes the store.
+    pub(super) async fn connect(&self, claim: &Claim) -> anyhow::Result<Option<Store>> {
+        if self.has_accounts(claim) != Some(true) {
+            return Ok(None);
+        }
+        claim.connect(&self.database).await.map_err(|unfit| anyhow::anyhow!(unfit.into_sentence()))
     }
 
     fn has_accounts(&self, claim: &Claim) -> Option<bool> {
@@ -100,10 +108,8 @@ pub(super) async fn answer(State(admin): State<Arc<Admin>>, body: String) -> Res
 
 /// Returns the answer to an order.
 pub(super) async fn part(admin: &Arc<Admin>, order: Order) -> Result<Body, Refusal> {
-    let no_storage =
-        || conflict("this node does not have the storage role; send the request to one that does");
     let source = &admin.backup;
-    let storage = admin.maintenance.clone().ok_or_else(no_storage)?;
+    let storage = admin.maintenance.clone().ok_or_else(|| conflict(NO_STORAGE))?;
     Ok(match order {
         Order::Summary => {
             admin.events.note("backup started".to_owned());

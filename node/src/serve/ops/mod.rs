@@ -2,6 +2,9 @@
 
 pub(crate) mod access;
 pub(crate) mod backup;
+pub(crate) mod confirmation;
+mod hold;
+mod ledger;
 pub(crate) mod listener;
 pub(crate) mod reload;
 pub(crate) mod renewal;
@@ -78,6 +81,9 @@ impl Program for Admin {
         )]);
         let media = self.accounts.as_ref().and_then(throng_api::Operator::media);
         health.extend(media.map(|media| (Component::Files, media.outage())));
+        let ledger = self.accounts.as_ref().and_then(throng_api::Operator::ledger_failure);
+        health.extend(ledger.map(|failure| (Component::Ledger, Some(failure))));
+        health.extend(confirmation::advice(self).map(|advice| (Component::Restore, Some(advice))));
         for (component, stage) in [(Component::Logins, Stage::Login), (Component::Search, Stage::Search)] {
             let failure = self.accounts.as_ref().and_then(|service| service.probe_failure(stage));
             health.extend(failure.map(|failure| (component, Some(failure))));
@@ -135,6 +141,9 @@ pub(super) fn routes(admin: &Arc<Admin>, others: Router, audit: &Arc<Audit>) -> 
     Router::new()
         .route("/users", post(users::serve))
         .route("/backup", post(backup::answer))
+        .route("/ledger", post(ledger::answer))
+        .route("/restore/confirm", post(confirmation::answer))
+        .route("/hold", post(hold::answer))
         .route("/drain", post(drain))
         .route("/drain/undo", post(undrain))
         .route("/clock/confirm", post(confirm_clock))

@@ -423,6 +423,7 @@ fn open_options(
             JOIN_FILE,
             SUPERSEDED,
             MEDIA_RECORD,
+            crate::unconfirmed::UNCONFIRMED,
             search::FOLDER,
             throng_acme::FOLDER,
             throng_database::Claim::FILE,

@@ -1,7 +1,7 @@
 //! The operator's view of accounts, and changes to them. The process checks the operator's right before it calls these.
 
 use std::net::{IpAddr, Ipv4Addr};
-use std::sync::Arc;
+use std::sync::{Arc, PoisonError};
 
 use axum::body::{Body, to_bytes};
 use axum::http::Request;
@@ -66,6 +66,11 @@ impl Operator {
     /// Returns the store of files, if there is one.
     pub fn media(&self) -> Option<&throng_media::Media> {
         self.app.files.as_ref().map(|files| &files.media)
+    }
+
+    /// Returns why the ledger of the latest backup lacks erasures or holds.
+    pub fn ledger_failure(&self) -> Option<String> {
+        self.app.ledger_failure.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
     /// Returns why the probes of logins or of searches fail.

@@ -114,6 +114,8 @@ pub(crate) struct App {
     pub(crate) staff_actions: Limiter,
     /// An erasure was requested here.
     pub(crate) new_job: Notify,
+    /// Why the ledger of the latest backup lacks entries.
+    pub(crate) ledger_failure: Mutex<Option<String>>,
     /// `None` if this server sends no notifications.
     pub(crate) push: Option<Push>,
     pub(crate) idle: Duration,
@@ -203,6 +205,7 @@ impl App {
             exports: Limiter::new(clock, EXPORTS, "exports")?,
             staff_actions: Limiter::new(clock, STAFF_ACTIONS, "administrative actions")?,
             new_job: Notify::new(),
+            ledger_failure: Mutex::default(),
             push: options.push,
             idle: options.idle,
             origins: options.origins,

@@ -13,7 +13,7 @@ use axum::http::StatusCode;
 use futures_util::{StreamExt, stream};
 use serde::Serialize;
 use throng_api_core::Bearer;
-use throng_database::{ACCOUNTS_TENANT, ChannelState, Erasure, ServerRole};
+use throng_database::{ACCOUNTS_TENANT, ChannelState, Erasure, LedgerAction, ServerRole};
 use throng_runtime::unix_millis;
 use throng_wire::frame::{Depart, EraseInbox, EraseMessages, Flag, FlagChange, Memberships};
 use throng_wire::limits::ERASED_MESSAGES_MAX;
@@ -21,7 +21,7 @@ use throng_wire::{ChannelId, Code, EventKind, Seq, UserId};
 use tokio::time::{Instant, timeout};
 use utoipa::ToSchema;
 
-use super::{Sent, await_inbox, joined};
+use super::{Sent, await_inbox, joined, ledger};
 use crate::accounts::check_password;
 use crate::accounts::devices::Confirmation;
 use crate::app::caller::Caller;
@@ -70,6 +70,7 @@ pub(crate) async fn begin(app: Arc<App>, actor: UserId, user: UserId) -> Result<
         store.begin_erasure(actor, user, app.host.epoch()).await?;
         app.new_job.notify_waiters();
         let _ = app.report_ended(store, Some(user)).await; // otherwise the job ends the sessions
+        let _ = ledger::write(&app).await; // otherwise its job does
         Ok(())
     })
     .await
@@ -113,9 +114,11 @@ pub(crate) async fn erase_user(
         let sentence = format!("{TENANT_ERASURES_MAX} erasures of this tenant have not finished yet.");
         return Err(Problem::new(Code::RATE_LIMITED, sentence).with_retry_after(INBOX_SETTLES));
     }
+    app.store().await?.queue_for_ledgers(LedgerAction::Erase { of, is_own: false }, app.host.epoch()).await?;
     app.new_job.notify_waiters();
     // The backend's next request must find the user erased. If the shard is down, the job does this later.
     let _ = app.revoke_future_tokens(service.tenant, user).await;
+    let _ = ledger::write(&app).await; // otherwise its job does
     Ok((Extension(user), StatusCode::ACCEPTED)) // the audit log names the user
 }
 

@@ -3,6 +3,7 @@
 
 pub(crate) mod erasure;
 pub(crate) mod export;
+pub(crate) mod ledger;
 
 use futures_util::{StreamExt, TryStreamExt, stream};
 use throng_api_core::Bearer;

@@ -16,7 +16,7 @@ use crate::admin::retention;
 use crate::app::App;
 use crate::integrations::webhooks::{delivery, queue};
 use crate::limits::{ERASURES_IN_FLIGHT, JOB_POLL, JOB_REPEAT};
-use crate::personal::erasure;
+use crate::personal::{erasure, ledger};
 use crate::problem::Problem;
 
 /// The running tasks. Dropping this aborts them.
@@ -36,6 +36,7 @@ impl Jobs {
             });
             jobs.spawn("sweep of logins", async |app| app.sweep_logins().await);
             jobs.spawn("erasures", async |app| repeat(&app, || erase(&app)).await);
+            jobs.spawn("ledgers", async |app| repeat(&app, || write_ledgers(&app)).await);
             jobs.spawn("retention", async |app| repeat(&app, || retention::take_turn(&app)).await);
             jobs.spawn("sign-up setting", async |app| repeat(&app, || read_sign_up(&app)).await);
             jobs.spawn("grants", async |app| {
@@ -92,6 +93,10 @@ async fn erase(app: &Arc<App>) -> Result<bool, Problem> {
         turns.push(erasure::take_turn(app, job));
     }
     Ok(!join_all(turns).await.is_empty())
+}
+
+async fn write_ledgers(app: &App) -> Result<bool, Problem> {
+    ledger::write(app).await.map(|()| false)
 }
 
 /// Notices when an admin has opened or closed sign-up through another process.

@@ -4,6 +4,7 @@ use sqlx::any::AnyRow;
 use sqlx::{AssertSqlSafe, Row};
 use throng_wire::{ChannelId, Epoch, Seq, Tenant, UserId};
 
+use super::ledgers::{self, LedgerAction};
 use super::links;
 use super::parameters::sql;
 use crate::limits::{ERASURE_CHANNELS, JOB_LEASE, JOB_REPEAT, TENANT_ERASURES_MAX};
@@ -41,6 +42,8 @@ impl Store {
     pub async fn begin_erasure(&self, actor: UserId, user: UserId, epoch: Epoch) -> Result<(), sqlx::Error> {
         let mut changes = self.0.begin().await?;
         anonymize(&mut changes, user).await?;
+        let action = LedgerAction::Erase { of: (ACCOUNTS_TENANT, user), is_own: actor == user };
+        ledgers::queue(action, epoch).execute(&mut *changes).await?;
         let jobs = "INSERT INTO erasures (tenant, user_id, stage, scan, epoch, due_ms) SELECT 0, user_id, 0, '', $2, 0 FROM accounts \
                     WHERE user_id = $1 OR owner = $1 OR (user_id BETWEEN $3 AND $4 AND owner <> '') \
                     ON CONFLICT (tenant, user_id) DO UPDATE SET stage = 0, due_ms = 0 WHERE erasures.stage = 2";
@@ -73,6 +76,27 @@ impl Store {
         let job = "INSERT INTO erasures (tenant, user_id, stage, scan, epoch, due_ms, is_empty) VALUES ($1, $2, 0, '', $3, $4, 1) \
                    ON CONFLICT (tenant, user_id) DO UPDATE SET stage = 0, due_ms = $4 WHERE erasures.stage = 2";
         sql!(job, tenant, user, epoch, now()).execute(&self.0).await.map(|_| true)
+    }
+
+    /// Begins an erasure from a ledger, unless the restored database knows it. No profile or setting outlasts this call.
+    pub async fn repeat_erasure(
+        &self,
+        of @ (tenant, user): (Tenant, UserId),
+        is_own: bool,
+        epoch: Epoch,
+    ) -> Result<(), sqlx::Error> {
+        if self.is_erased(of).await?.is_some() {
+            return Ok(());
+        }
+        if tenant == ACCOUNTS_TENANT {
+            self.begin_erasure(if is_own { user } else { UserId::NIL }, user, epoch).await?;
+        }
+        let mut changes = self.0.begin().await?;
+        delete_user_rows(&mut changes, of).await?;
+        let job = "INSERT INTO erasures (tenant, user_id, stage, scan, epoch, due_ms) VALUES ($1, $2, 0, '', $3, 0) \
+                   ON CONFLICT DO NOTHING";
+        sql!(job, tenant, user, epoch).execute(&mut *changes).await?;
+        changes.commit().await
     }
 
     /// Returns whether an erasure has finished; `None` if none has begun.
@@ -193,18 +217,12 @@ impl Store {
         if tenant == ACCOUNTS_TENANT {
             anonymize(&mut changes, user).await?; // a request may have been in flight at the beginning
         }
-        for statement in [
-            "UPDATE erasures SET is_empty = 0 WHERE tenant = $1 AND user_id = $2 \
+        let found = "UPDATE erasures SET is_empty = 0 WHERE tenant = $1 AND user_id = $2 \
              AND (EXISTS (SELECT 1 FROM erasure_channels WHERE tenant = $1 AND user_id = $2) \
              OR EXISTS (SELECT 1 FROM backend_users WHERE tenant = $1 AND user_id = $2) \
-             OR EXISTS (SELECT 1 FROM preferences WHERE tenant = $1 AND user_id = $2))",
-            "DELETE FROM backend_users WHERE tenant = $1 AND user_id = $2",
-            "DELETE FROM preferences WHERE tenant = $1 AND user_id = $2",
-            "DELETE FROM reports WHERE queue = $1 AND user_id = $2",
-            "UPDATE reports SET comment = '' WHERE queue = $1 AND reporter = $2",
-        ] {
-            sql!(statement, tenant, user).execute(&mut *changes).await?;
-        }
+             OR EXISTS (SELECT 1 FROM preferences WHERE tenant = $1 AND user_id = $2))";
+        sql!(found, tenant, user).execute(&mut *changes).await?;
+        delete_user_rows(&mut changes, (tenant, user)).await?;
         let finish = "UPDATE erasures SET stage = $3, due_ms = CASE WHEN EXISTS \
                       (SELECT 1 FROM erasure_channels WHERE tenant = $1 AND user_id = $2 AND state <> 1) \
                       THEN $4 ELSE $5 END WHERE tenant = $1 AND user_id = $2";
@@ -214,6 +232,22 @@ impl Store {
         changes.commit().await?;
         self.0.empty_journal().await
     }
+}
+
+/// Removes what the database has about any user, with or without an account.
+async fn delete_user_rows(
+    changes: &mut Transaction,
+    (tenant, user): (Tenant, UserId),
+) -> Result<(), sqlx::Error> {
+    for statement in [
+        "DELETE FROM backend_users WHERE tenant = $1 AND user_id = $2",
+        "DELETE FROM preferences WHERE tenant = $1 AND user_id = $2",
+        "DELETE FROM reports WHERE queue = $1 AND user_id = $2",
+        "UPDATE reports SET comment = '' WHERE queue = $1 AND reporter = $2",
+    ] {
+        sql!(statement, tenant, user).execute(&mut **changes).await?;
+    }
+    Ok(())
 }
 
 /// The row stays, so that apps have a name to show for the member.

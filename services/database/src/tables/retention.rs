@@ -58,11 +58,21 @@ impl Store {
         rows.fetch_all(&self.0).await?.iter().map(rule).collect()
     }
 
-    /// Takes the rule that has waited longest. After a restore, all wait once more: it may have revived a rule, or lost a hold.
+    /// Notes that the cluster was restored, or that the operator has confirmed that. A confirmation is final.
+    pub async fn note_restore(&self, epoch: Epoch, is_confirmed: bool) -> Result<(), sqlx::Error> {
+        let note = "INSERT INTO server_settings (name, value) VALUES ($1, $2) \
+                    ON CONFLICT (name) DO UPDATE SET value = $2 WHERE server_settings.value = 0";
+        sql!(note, confirmation(epoch), i64::from(is_confirmed)).execute(&self.0).await.map(drop)
+    }
+
+    /// Takes the rule that has waited longest. A restore may have revived a rule, so none runs before the confirmation. Those of
+    /// the backup also wait once more, because a node may need some time for [`Store::note_restore`].
     pub async fn lease_rule(&self, epoch: Epoch) -> Result<Option<Rule>, sqlx::Error> {
         let next = "SELECT tenant, channel, max_age_s, scan, due_ms, epoch FROM retention_rules WHERE due_ms <= $1 \
-                    ORDER BY due_ms LIMIT 1";
-        let Some(row) = sql!(next, now()).fetch_optional(&self.0).await? else { return Ok(None) };
+                    AND NOT EXISTS (SELECT 1 FROM server_settings WHERE name = $2 AND value = 0) ORDER BY due_ms LIMIT 1";
+        let Some(row) = sql!(next, now(), confirmation(epoch)).fetch_optional(&self.0).await? else {
+            return Ok(None);
+        };
         if number(&row, 5)? != epoch.0 {
             let pause = "UPDATE retention_rules SET epoch = $1, due_ms = $2, scan = '' WHERE epoch <> $1";
             return sql!(pause, epoch, now() + JOB_REPEAT.as_millis() as i64)
@@ -81,6 +91,10 @@ impl Store {
         let change = sql!(change, rule.tenant, rule.channel, rule.due_ms, rule.scan, until_ms);
         Ok(change.execute(&self.0).await?.rows_affected() == 1)
     }
+}
+
+fn confirmation(epoch: Epoch) -> String {
+    format!("confirmation of the restore to epoch {epoch}")
 }
 
 fn rule(row: &AnyRow) -> Result<Rule, sqlx::Error> {

@@ -1,0 +1,13 @@
+-- The places outside the cluster at which erasures and legal holds are recorded for a restore.
+CREATE TABLE ledgers (
+    location TEXT   NOT NULL PRIMARY KEY,
+    epoch    BIGINT NOT NULL, -- a restored cluster must not write to the ledgers of the old one
+    used_ms  BIGINT NOT NULL  -- when a backup has last named it
+);
+
+-- The entries that a ledger still lacks.
+CREATE TABLE ledger_queue (
+    location TEXT NOT NULL,
+    entry    TEXT NOT NULL,
+    PRIMARY KEY (location, entry)
+);
