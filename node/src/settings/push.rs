@@ -14,9 +14,14 @@ const SECRET_MIN: usize = 24;
 /// Longest name or id of an app, and longest text of its notifications, bytes. Apple accepts payloads of 4 KiB.
 const APP_TEXT_MAX: usize = 200;
 
-/// The push services of Chrome and most other browsers, Firefox, Safari and Edge.
-const SERVICES: [&str; 4] =
-    ["fcm.googleapis.com", "*.push.services.mozilla.com", "*.push.apple.com", "*.notify.windows.com"];
+/// The push services of Chrome's stable channel, every other Chromium, Firefox, Safari and Edge.
+const SERVICES: [&str; 5] = [
+    "fcm.googleapis.com",
+    "jmt17.google.com",
+    "*.push.services.mozilla.com",
+    "*.push.apple.com",
+    "*.notify.windows.com",
+];
 
 /// `[push]` as written.
 #[derive(Clone, Debug, Default, Deserialize)]

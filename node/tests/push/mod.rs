@@ -3,6 +3,7 @@
 mod crowd;
 mod failover;
 mod role;
+mod services;
 mod webhook;
 
 use std::fs;
@@ -108,9 +109,16 @@ fn subscriptions_are_checked() {
         let (status, answer) = bob.ask("PUT", "/v1/devices/self/push", Some(&wrong));
         assert!((400..500).contains(&status), "{wrong}: {status} {answer}");
     }
-    let endpoint = "https://updates.push.services.mozilla.com/wpush/v2/1";
-    let right = json!({"endpoint": endpoint, "expirationTime": null, "keys": keys});
-    assert_eq!(bob.ask("PUT", "/v1/devices/self/push", Some(&right)).0, 204);
+    for endpoint in [
+        "https://fcm.googleapis.com/fcm/send/1",
+        "https://jmt17.google.com/fcm/send/1",
+        "https://updates.push.services.mozilla.com/wpush/v2/1",
+        "https://web.push.apple.com/1",
+        "https://wns2-par02p.notify.windows.com/w/?token=1",
+    ] {
+        let right = json!({"endpoint": endpoint, "expirationTime": null, "keys": keys});
+        assert_eq!(bob.ask("PUT", "/v1/devices/self/push", Some(&right)).0, 204, "{endpoint}");
+    }
     assert_eq!(bob.ask("DELETE", "/v1/devices/self/push", None).0, 204);
 }
 
@@ -130,6 +138,7 @@ fn an_app_with_unified_push_gets_badges_and_removals() {
         let message = rig::wait(kind, || service.messages().get(place).cloned());
         let expected = json!({"type": kind, "user": bob.id, "channel": channel.rsplit('/').next(), "seq": seq, "badge": badge});
         assert_eq!(serde_json::from_str::<Value>(&message.payload).expect("JSON"), expected);
+        assert_eq!(message.is_urgent, kind == "notification");
         assert_eq!(bob.ask("PUT", &format!("{channel}/read"), Some(&json!({"seq": seq}))).0, 204);
     }
     assert_eq!(service.faults(), [""; 0]);

@@ -57,8 +57,16 @@ fn field<'a>(head: &'a [String], name: &str) -> &'a str {
     value.unwrap_or_else(|| panic!("no {name} in {head:?}")).1
 }
 
-fn start_with_webhook(dir: &Path, url: &str) -> Node {
-    let webhook = format!("[push]\nwebhook = \"{url}\"\nwebhook_secret = \"{SECRET}\"\n");
+/// Verifies a request as Standard Webhooks describes it.
+fn is_signed(head: &[String], body: &str, key: &[u8]) -> bool {
+    let signed = format!("{}.{}.{body}", field(head, "webhook-id"), field(head, "webhook-timestamp"));
+    let tag = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, key), signed.as_bytes());
+    let expected = format!("v1,{}", STANDARD.encode(tag));
+    field(head, "webhook-signature").split(' ').any(|signature| signature == expected)
+}
+
+fn start_with_webhook(dir: &Path, url: &str, secret: &str) -> Node {
+    let webhook = format!("[push]\nwebhook = \"{url}\"\nwebhook_secret = \"{secret}\"\n");
     start_with(dir, &SETTINGS.replace("[push]\n", &webhook))
 }
 
@@ -66,7 +74,7 @@ fn start_with_webhook(dir: &Path, url: &str) -> Node {
 fn the_headline_names_a_webhook_that_refuses_every_notification() {
     let (url, _received) = listen(&[401; 3]);
     let dir = tempfile::tempdir().expect("a directory");
-    let node = start_with_webhook(dir.path(), &url);
+    let node = start_with_webhook(dir.path(), &url, SECRET);
     let [mut alice, others @ ..] = ["alice", "bob", "carol", "dave"].map(|name| Person::log_in(&node, name));
     for mut other in others {
         assert_eq!(other.ask("PUT", "/v1/devices/self/push", Some(&json!({"token": other.id}))).0, 204);
@@ -80,7 +88,7 @@ fn the_headline_names_a_webhook_that_refuses_every_notification() {
 fn a_webhook_reaches_other_providers() {
     let (url, received) = listen(&[404, 406, 204]);
     let dir = tempfile::tempdir().expect("a directory");
-    let node = start_with_webhook(dir.path(), &url);
+    let node = start_with_webhook(dir.path(), &url, SECRET);
     let [mut alice, mut bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
     let token = json!({"token": "apns:740f4707"});
     assert_eq!(bob.ask("PUT", "/v1/devices/self/push", Some(&token)).0, 204);
@@ -91,12 +99,25 @@ fn a_webhook_reaches_other_providers() {
     let id = |request: &Received| field(&request.0, "webhook-id").to_owned();
     assert_eq!([id(&first), id(&second)], [id(&third), id(&third)]);
     let (head, body) = third;
-    let signed = format!("{}.{}.{body}", field(&head, "webhook-id"), field(&head, "webhook-timestamp"));
-    let signature = field(&head, "webhook-signature").strip_prefix("v1,").expect("a version");
-    let key = hmac::Key::new(hmac::HMAC_SHA256, SECRET.as_bytes());
-    hmac::verify(&key, signed.as_bytes(), &STANDARD.decode(signature).expect("base64")).expect("signed");
+    assert!(is_signed(&head, &body, SECRET.as_bytes()));
     let body: Value = serde_json::from_str(&body).expect("JSON");
     assert_eq!((&body["token"], &body["seq"]), (&json!("apns:740f4707"), &json!(seq)));
+}
+
+#[test]
+fn a_secret_in_the_form_of_standard_webhooks_verifies_decoded_and_as_text() {
+    let (url, received) = listen(&[204]);
+    let dir = tempfile::tempdir().expect("a directory");
+    let key = [0xfb; 32];
+    let secret = format!("whsec_{}", STANDARD.encode(key));
+    let node = start_with_webhook(dir.path(), &url, &secret);
+    let [mut alice, mut bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
+    assert_eq!(bob.ask("PUT", "/v1/devices/self/push", Some(&json!({"token": "phone"}))).0, 204);
+    let channel = alice.open(&bob);
+    send(&mut alice, &channel, "hello");
+    let (head, body) = received.recv_timeout(PATIENCE).expect("a request");
+    assert!(is_signed(&head, &body, &key));
+    assert!(is_signed(&head, &body, secret.as_bytes()));
 }
 
 #[test]

@@ -5,8 +5,9 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use bytes::Bytes;
-use http_body_util::{BodyExt, Full, Limited};
+use http_body_util::{BodyExt, Collected, Full, Limited};
 use hyper::body::Incoming;
+use hyper::http::response::Parts;
 use hyper::{Request, Response, StatusCode};
 use rustls::ClientConfig;
 use throng_outbound::connection::{Idle, Target, Unreachable, connect};
@@ -92,13 +93,13 @@ impl Client {
             }
         };
         let outcome = judge(&response, is_webhook);
+        let (head, body) = response.into_parts();
+        let body = Limited::new(body, ANSWER_BYTES_MAX).collect().await.ok().map(Collected::to_bytes);
         if !matches!(outcome, Outcome::Accepted | Outcome::Gone) {
-            let is_unknown_key = outcome == Outcome::Refused && !is_webhook;
-            let hint = if is_unknown_key { "; do all nodes have the same keys/push.pk8?" } else { "" };
-            self.log(&target.origin(), is_webhook, &format!("it answered {}{hint}", response.status()));
+            let reason = explain(&head, body.as_deref().unwrap_or_default(), is_webhook);
+            self.log(&target.origin(), is_webhook, head.status.as_str(), &reason);
         }
-        let is_read = Limited::new(response.into_body(), ANSWER_BYTES_MAX).collect().await.is_ok();
-        let is_open = is_read && requests.ready().await.is_ok();
+        let is_open = body.is_some() && requests.ready().await.is_ok();
         Ok((outcome, is_open.then(|| Idle { requests, since: Instant::now() })))
     }
 
@@ -107,16 +108,33 @@ impl Client {
             Unreachable::Forbidden(reason) => (Outcome::Refused, reason.to_owned()),
             Unreachable::Failed(error) => (Outcome::Failed(None), error.to_string()),
         };
-        self.log(to, is_webhook, &reason);
+        self.log(to, is_webhook, "unreachable", &reason);
         outcome
     }
 
-    fn log(&self, to: &str, is_webhook: bool, reason: &str) {
-        if self.logged[usize::from(is_webhook)].is_due() {
+    fn log(&self, to: &str, is_webhook: bool, kind: &str, reason: &str) {
+        if self.logged[usize::from(is_webhook)].is_due(&format!("{to} {kind}")) {
             let receiver = if is_webhook { "the webhook" } else { "a push service" };
             tracing::warn!(to, reason, "cannot send a push notification to {receiver}");
         }
     }
+}
+
+/// Describes a refusal in the words of the push service. Microsoft's puts them in a header field.
+fn explain(head: &Parts, body: &[u8], is_webhook: bool) -> String {
+    let words = head.headers.get("x-wns-error-description").map_or(body, |field| field.as_bytes());
+    let words = String::from_utf8_lossy(words).replace(char::is_control, " ");
+    let hint = match head.status.as_u16() {
+        401 if is_webhook => "; check push.webhook_secret",
+        _ if is_webhook => "",
+        _ if words.contains("BadJwtToken") => "; check push.contact and the clock of this machine",
+        status if matches!(status, 401 | 403) || words.contains("VapidPkHashMismatch") => {
+            "; do all nodes have the same keys/push.pk8?"
+        }
+        _ => "",
+    };
+    let answer = format!("{} {:.300}", head.status, words.trim());
+    format!("it answered {}{hint}", answer.trim_end())
 }
 
 /// Interprets an answer (RFC 8030 §5, §7.3). Redirects are not followed: they could lead anywhere.

@@ -1,6 +1,7 @@
 //! The key that identifies the server to push services, and the encryption for one browser.
 
 use std::io;
+use std::sync::{Mutex, PoisonError};
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -38,16 +39,31 @@ impl VapidKey {
         URL_SAFE_NO_PAD.encode(self.0.public_key())
     }
 
-    /// Returns the value of the field `Authorization` for a push service.
-    pub(crate) fn authorization(
-        &self,
-        origin: &str,
-        contact: Option<&str>,
-        now_s: u64,
-    ) -> io::Result<String> {
-        let claims = vapid::claims(origin, contact, now_s);
+    fn authorization(&self, origin: &str, subject: &str, now_s: u64) -> io::Result<String> {
+        let claims = vapid::claims(origin, subject, now_s);
         let signature = self.0.sign(&SystemRandom::new(), claims.as_bytes()).map_err(|_| no_random())?;
         Ok(vapid::authorization(&claims, signature.as_ref(), self.0.public_key().as_ref()))
+    }
+}
+
+/// How this server identifies itself to push services. The services of a process share it, and with it their tokens.
+#[derive(Debug)]
+pub struct Identity {
+    key: VapidKey,
+    subject: String,
+    tokens: Mutex<vapid::Tokens>,
+}
+
+impl Identity {
+    /// `contact` is the operator's `mailto:` or `https:` address. Without it, one of the server's own `urls` is used.
+    pub fn new(key: VapidKey, contact: Option<&str>, urls: &[&str]) -> Self {
+        Self { key, subject: vapid::subject(contact, urls), tokens: Mutex::default() }
+    }
+
+    /// Returns the value of the field `Authorization` for a push service.
+    pub(crate) fn authorization(&self, origin: &str, now_s: u64) -> io::Result<String> {
+        let mut tokens = self.tokens.lock().unwrap_or_else(PoisonError::into_inner);
+        tokens.get(origin, now_s, || self.key.authorization(origin, &self.subject, now_s))
     }
 }
 

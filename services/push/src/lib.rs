@@ -18,7 +18,7 @@ mod request;
 mod service;
 
 pub use apps::{ApnsSettings, App, AppSettings};
-pub use keys::VapidKey;
+pub use keys::{Identity, VapidKey};
 pub use options::{Options, Webhook};
 pub use service::{Figures, Port, Service};
 pub use throng_push_core::Counters;

@@ -5,15 +5,13 @@ use std::sync::Arc;
 use throng_runtime::follow::Followed;
 
 use crate::apps::App;
-use crate::keys::VapidKey;
+use crate::keys::Identity;
 
 /// How notifications are sent.
 #[derive(Debug)]
 pub struct Options {
-    /// Identifies this server to push services. All nodes of a cluster need the same key.
-    pub key: VapidKey,
-    /// The operator's `mailto:` or `https:` address, for push services that require one.
-    pub contact: Option<String>,
+    /// All nodes of a cluster need the same key in it.
+    pub identity: Arc<Identity>,
     /// The apps that APNs and FCM reach.
     pub apps: Vec<Arc<App>>,
     /// Reaches other providers.
@@ -32,7 +30,7 @@ pub struct Options {
 pub struct Webhook {
     /// Its URL, `https:` or `http:`.
     pub url: String,
-    /// Key of the signatures.
+    /// The secret of the signatures, as the operator wrote it.
     pub secret: Vec<u8>,
 }
 

@@ -6,7 +6,6 @@ use bytes::Bytes;
 use http_body_util::Full;
 use hyper::Request;
 use hyper::header::{AUTHORIZATION, CONTENT_ENCODING, CONTENT_TYPE};
-use ring::hmac;
 use throng_outbound::connection::{Target, Unreachable, post};
 use throng_push_core::limits::TIME_TO_LIVE;
 use throng_push_core::{payload, topic, webhook};
@@ -35,12 +34,14 @@ pub(crate) fn build(
                         _ => Unreachable::Failed(error),
                     },
                 )?;
-            let authorization =
-                options.key.authorization(&target.origin(), options.contact.as_deref(), now_s);
+            let authorization = options.identity.authorization(&target.origin(), now_s);
+            // A sleeping phone gets only urgent messages at once (RFC 8030 §5.3).
+            let urgency = if notification.is_removal { "normal" } else { "high" };
             let request = post(&target)
                 .header(CONTENT_TYPE, "application/octet-stream")
                 .header(CONTENT_ENCODING, "aes128gcm")
                 .header("ttl", TIME_TO_LIVE.as_secs())
+                .header("urgency", urgency)
                 .header("topic", topic(key, auth))
                 .header(AUTHORIZATION, authorization.map_err(Unreachable::Failed)?);
             finish(target, request, body)
@@ -52,8 +53,7 @@ pub(crate) fn build(
             let none = Unreachable::Forbidden("push.webhook is not configured");
             let to = options.webhook.as_ref().ok_or(none)?;
             let target = Target::new(&to.url, true)?;
-            let secret = hmac::Key::new(hmac::HMAC_SHA256, &to.secret);
-            let signed = webhook::sign(&secret, key, *seq, *device, token, now_s);
+            let signed = webhook::sign(&to.secret, key, *seq, *device, token, now_s);
             let request = post(&target)
                 .header(CONTENT_TYPE, "application/json")
                 .header("webhook-id", signed.id)

@@ -77,7 +77,7 @@ impl Figures {
 
     /// Records a request that has just ended. `pool` is that of its connection.
     fn record(&self, request: &Request, pool: &str, began: Instant, outcome: Outcome) {
-        let has_failed = matches!(outcome, Outcome::Failed(_)); // a refusal may be about one device
+        let has_failed = matches!(outcome, Outcome::Failed(_) | Outcome::Deferred(_)); // a refusal may be about one device
         services::record(Stage::Push, began, has_failed);
         let provider = match &request.subscription {
             PushSubscription::Webhook { .. } => Provider::Webhook,
@@ -210,7 +210,7 @@ fn begin(
                 Outcome::Accepted => None,
                 Outcome::Gone => Some("gone"),
                 Outcome::Refused => Some("refused"),
-                Outcome::Failed(_) => Some("failed"),
+                Outcome::Failed(_) | Outcome::Deferred(_) => Some("failed"),
             };
             followed.note(Hop {
                 name: "push",

@@ -29,7 +29,10 @@ export async function crowd(providers, node, author, count) {
   await inBatches([...Array(count).keys()], 16, (numbers) => Promise.all(numbers.map(join)));
 
   let [requests, failures] = [0, 0];
-  providers.interfere = ({ provider, token }) => (++requests % 5 ? answers.get(token) : ANSWERS[provider].failed[++failures % 4]);
+  providers.interfere = ({ provider, token }, isRepeated) => {
+    const fails = ++requests % 5 === 0 && !(isRepeated && provider === "fcm"); // each failure there takes 10 s
+    return fails ? ANSWERS[provider].failed[++failures % 3] : answers.get(token);
+  };
   const expected = new Map(phones.map(({ user }) => [user, []]));
   const notify = (badge) =>
     inBatches(phones, GROUP, async (members) => {

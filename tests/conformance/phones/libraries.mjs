@@ -62,7 +62,7 @@ export async function compare(providers, node, author) {
       await eventually(() => assert.equal(providers.seenBy(phone).at(-1).type, type));
       const ours = providers.of(phone).at(-1);
       const expiry = Number(ours.headers["apns-expiration"]);
-      assert(phone.app in FCM || Math.abs(expiry - Date.now() / 1000 - 86_400) < 600);
+      assert(phone.app in FCM || type === "removal" || Math.abs(expiry - Date.now() / 1000 - 86_400) < 600);
       await (phone.app in FCM ? withFirebaseAdmin : withNodeApn)(phone, { type, user: phone.user, ...message, badge }, expiry);
       assert.deepEqual(comparable(ours), comparable(providers.of(phone).at(-1)));
     }

@@ -6,13 +6,18 @@ import { compare } from "./libraries.mjs";
 import { connections, outage, pushRole, tokens } from "./outages.mjs";
 import { Providers } from "./providers.mjs";
 import { Node, library } from "./rig.mjs";
+import { badTokens, offline, serverErrors, stuckConnection } from "./rules.mjs";
 
 const checks = {
   "everyone is notified, and only dead devices are removed": (...rig) => crowd(...rig, Number(process.argv[2])),
   "requests equal those of node-apn and firebase-admin": compare,
   "a provider that is down is logged once, and delays no other": outage,
   "closed and silent connections are replaced": connections,
+  "a connection on which APNs refuses every token is replaced": stuckConnection,
   "revoked and expired access tokens are replaced": tokens,
+  "repetitions wait as long as the providers demand, but newer messages do not": serverErrors,
+  "a bad device token ends once another one has proven the settings": badTokens,
+  "neither a busy chat nor a removal displaces what waits for an offline phone": offline,
   "a process with the push role reaches apps": pushRole,
 };
 

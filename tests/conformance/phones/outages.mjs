@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Node, eventually } from "./rig.mjs";
 
-function arrives(providers, { channel }, ...phones) {
+export function arrives(providers, { channel }, ...phones) {
   return eventually(() => phones.forEach((phone) => assert(providers.seenBy(phone).some((seen) => seen.channel === channel), phone.app)));
 }
 
@@ -20,10 +20,10 @@ export async function outage(providers, node, author) {
   await arrives(providers, message, ...phones);
 
   providers.interfere = ({ app }) => app === "ios" && [403, { reason: "InvalidProviderToken" }];
-  const [failed, next] = [await node.metric("failed_total"), await author.writeTo(phones[0])];
-  await eventually(async () => assert((await node.metric("failed_total")) >= failed + 2));
+  await author.writeTo(phones[0]);
+  await eventually(() => assert.match(node.log(), /to the app ios.*403 InvalidProviderToken; check key/));
   providers.interfere = () => {};
-  await arrives(providers, next, ...phones);
+  await arrives(providers, await author.writeTo(phones[0]), ...phones);
   assert.equal(providers.tokens.size, 3, "Apple allows no new token within 20 minutes");
 }
 

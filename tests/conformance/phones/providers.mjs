@@ -9,7 +9,7 @@ import net from "node:net";
 import { text } from "node:stream/consumers";
 import { APNS, FCM, certificate, jose } from "./rig.mjs";
 
-const fcmError = (code, status, errorCode, field) => {
+export const fcmError = (code, status, errorCode, field) => {
   const details = [
     errorCode && { "@type": "type.googleapis.com/google.firebase.fcm.v1.FcmError", errorCode },
     field && { "@type": "type.googleapis.com/google.rpc.BadRequest", fieldViolations: [{ field }] },
@@ -17,19 +17,28 @@ const fcmError = (code, status, errorCode, field) => {
   return [code, { error: { code, status, details: details.filter(Boolean) } }];
 };
 
-/** Answers for a failure that passes, for a device that is gone, and for a refusal that may be the server's fault. */
+/** Answers for a failure that passes, for a device that is gone, and for a refusal of one notification. */
 export const ANSWERS = {
   apns: {
-    failed: [[500, { reason: "InternalServerError" }], [503, { reason: "Shutdown" }], [429, { reason: "TooManyRequests" }], "reset"],
+    failed: [[400, { reason: "IdleTimeout" }], [429, { reason: "TooManyRequests" }], "reset"],
     dead: [[410, { reason: "Unregistered" }], [410, { reason: "ExpiredToken" }]],
-    refused: [[400, { reason: "BadDeviceToken" }], [400, { reason: "DeviceTokenNotForTopic" }]],
+    refused: [[403, { reason: "Forbidden" }], [413, { reason: "PayloadTooLarge" }]],
   },
   fcm: {
-    failed: [fcmError(503, "UNAVAILABLE"), fcmError(404, "NOT_FOUND"), fcmError(429, "RESOURCE_EXHAUSTED", "QUOTA_EXCEEDED"), "reset"],
+    failed: [fcmError(503, "UNAVAILABLE"), fcmError(429, "RESOURCE_EXHAUSTED", "QUOTA_EXCEEDED"), "reset"],
     dead: [fcmError(404, "NOT_FOUND", "UNREGISTERED"), fcmError(400, "INVALID_ARGUMENT", "INVALID_ARGUMENT", "message.token")],
-    refused: [fcmError(400, "INVALID_ARGUMENT", "INVALID_ARGUMENT", "message.data"), fcmError(403, "PERMISSION_DENIED", "SENDER_ID_MISMATCH")],
+    refused: [fcmError(400, "INVALID_ARGUMENT", "INVALID_ARGUMENT", "message.data"), fcmError(403, "PERMISSION_DENIED")],
   },
 };
+
+const NEVER_REPEATED = ["BadDeviceToken", "DeviceTokenNotForTopic", "Forbidden", "ExpiredToken", "Unregistered", "PayloadTooLarge"];
+
+/** The seconds after which the provider's documentation allows a request to be repeated. */
+function pauseAfter(provider, [status, body]) {
+  if (provider === "fcm") return [400, 403, 404].includes(status) ? Infinity : 10;
+  if (NEVER_REPEATED.includes(body?.reason)) return Infinity;
+  return status >= 500 ? 15 * 60 : 0;
+}
 
 async function listen(server) {
   await once(server.listen(0, "127.0.0.1"), "listening");
@@ -37,7 +46,7 @@ async function listen(server) {
 }
 
 export class Providers {
-  /** Returns an answer for a valid request, or nothing to accept it. */
+  /** Gets a valid request, and whether it is a repetition. Returns an answer, or nothing to accept it. */
   interfere = () => {};
   /** The hosts that cannot be reached. */
   down = new Set();
@@ -49,6 +58,8 @@ export class Providers {
   grants = [];
   sessions = [];
   #accepted = new Map();
+  /** When each request that was not accepted may come again. */
+  #notBefore = new Map();
   #tunnels = [];
 
   static async start() {
@@ -66,9 +77,18 @@ export class Providers {
     return this.#accepted.get(token) ?? [];
   }
 
+  /** The requests that the provider would still have if the device had been offline. */
+  storedFor(device) {
+    if (device.app in APNS) return this.of(device).filter(({ headers }) => headers["apns-expiration"] !== "0").slice(-1);
+    const keyOf = ({ body }) => body.message.android.collapse_key;
+    const keyless = this.of(device).filter((request) => !keyOf(request));
+    const newest = new Map(this.of(device).filter(keyOf).map((request) => [keyOf(request), request]));
+    return keyless.length > 100 ? [] : [...keyless, ...[...newest.values()].slice(-4)];
+  }
+
   /** What its app has got, in order. */
-  seenBy(device) {
-    return this.of(device).map(({ app, body }) => {
+  seenBy(device, requests = this.of(device)) {
+    return requests.map(({ app, body }) => {
       const { type, user, channel, seq, badge } = body.message?.data ?? { ...body, ...body.aps };
       assert.deepEqual([app, user], [device.app, device.user]);
       return { type, channel, seq: Number(seq), badge: Number(badge) };
@@ -112,9 +132,15 @@ export class Providers {
     else assert.deepEqual([headers[":authority"], headers["apns-topic"]], [APNS[app].host, APNS[app].topic]);
     // APNs allows a second stream only after a valid token.
     if (stream.session?.localSettings.maxConcurrentStreams === 1) stream.session.settings({ maxConcurrentStreams: 100 });
-    const request = { provider, app, headers, bearer, body, token: body.message?.token ?? /^\/3\/device\/(\w+)$/.exec(url)[1] };
-    const refusal = this.interfere(request);
-    if (refusal) return refusal;
+    const request = { provider, app, headers, bearer, body, session: stream.session, token: body.message?.token ?? /^\/3\/device\/(\w+)$/.exec(url)[1] };
+    const notBefore = this.#notBefore.get(url + text);
+    assert(!(performance.now() < notBefore), `${provider} does not allow this repetition: ${text}`);
+    const refusal = this.interfere(request, notBefore !== undefined);
+    if (refusal) {
+      // The node's clock counts whole milliseconds.
+      this.#notBefore.set(url + text, performance.now() + pauseAfter(provider, refusal === "reset" ? [] : refusal) * 1000 - 2);
+      return refusal;
+    }
     this.#accepted.set(request.token, [...this.of(request), request]);
     return provider === "fcm" ? [200, { name: `projects/${FCM[app].project_id}/messages/1` }] : [200];
   }

@@ -116,7 +116,11 @@ class Device {
   /** Sends a message to a new group with the users of these devices. */
   async writeTo(...devices) {
     const { id } = await this.ask("POST", "/v1/channels", { class: "group", members: devices.map(({ user }) => user) });
-    return { channel: id, seq: (await this.ask("POST", `/v1/channels/${id}/messages`, { text: "hello" })).seq };
+    return this.writeAgain({ channel: id });
+  }
+
+  async writeAgain({ channel }) {
+    return { channel, seq: (await this.ask("POST", `/v1/channels/${channel}/messages`, { text: "hello" })).seq };
   }
 
   read({ channel, seq }) {

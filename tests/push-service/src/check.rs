@@ -11,8 +11,8 @@ use serde_json::Value;
 /// The answer to a wrong request.
 pub(crate) type Fault = (StatusCode, String);
 
-/// Checks TTL, topic, content coding and the token of the server.
-pub(crate) fn headers(headers: &HeaderMap, origin: &str) -> Result<(), Fault> {
+/// Checks TTL, urgency, topic, content coding and the token of the server. Returns the token's subject.
+pub(crate) fn headers(headers: &HeaderMap, origin: &str) -> Result<String, Fault> {
     let text = |name: &str| headers.get(name).and_then(|value| value.to_str().ok());
     let wrong = |fault: &str| Err((StatusCode::BAD_REQUEST, fault.to_owned()));
     if text("ttl").and_then(|ttl| ttl.parse::<u32>().ok()).is_none() {
@@ -21,16 +21,19 @@ pub(crate) fn headers(headers: &HeaderMap, origin: &str) -> Result<(), Fault> {
     if text("content-encoding") != Some("aes128gcm") {
         return wrong("the content coding is not aes128gcm (RFC 8291 §4)");
     }
+    if text("urgency").is_some_and(|urgency| !["very-low", "low", "normal", "high"].contains(&urgency)) {
+        return wrong("an unknown urgency (RFC 8030 §5.3)");
+    }
     let is_topic = |topic: &str| topic.len() <= 32 && URL_SAFE_NO_PAD.decode(topic).is_ok();
     if text("topic").is_some_and(|topic| !is_topic(topic)) {
         return wrong("the topic is not base64url of up to 32 characters (RFC 8030 §5.4)");
     }
     let token = text("authorization").and_then(|value| value.strip_prefix("vapid "));
-    is_valid(token.unwrap_or_default(), origin).map_err(|fault| (StatusCode::FORBIDDEN, fault.to_owned()))
+    subject(token.unwrap_or_default(), origin).map_err(|fault| (StatusCode::FORBIDDEN, fault.to_owned()))
 }
 
-/// Checks `t=TOKEN, k=KEY` (RFC 8292 §3).
-fn is_valid(credentials: &str, origin: &str) -> Result<(), &'static str> {
+/// Checks `t=TOKEN, k=KEY` (RFC 8292 §3), and returns the subject.
+fn subject(credentials: &str, origin: &str) -> Result<String, &'static str> {
     let mut parts = credentials.split(',').map(str::trim);
     let mut part = |name: &str| parts.next().and_then(|part| part.strip_prefix(name));
     let (token, key) = part("t=").zip(part("k=")).ok_or("no VAPID token and key")?;
@@ -53,5 +56,12 @@ fn is_valid(credentials: &str, origin: &str) -> Result<(), &'static str> {
     if expiry <= now || expiry > now + 24 * 3_600 {
         return Err("the token has expired, or is valid for more than a day");
     }
-    Ok(())
+    // The standard makes the subject optional. Apple demands one, and refuses hosts that are not public.
+    let subject = claims["sub"].as_str().unwrap_or_default();
+    let is_address = subject.starts_with("mailto:") || subject.starts_with("https://");
+    let is_private = ["localhost", ".local", ".invalid"].iter().any(|end| subject.ends_with(end));
+    if !is_address || is_private {
+        return Err("BadJwtToken: the subject is not a public URL or mailto: address");
+    }
+    Ok(subject.to_owned())
 }

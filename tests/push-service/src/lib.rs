@@ -36,6 +36,12 @@ pub struct Message {
     pub payload: String,
     /// The topic: messages with the same one replace each other.
     pub topic: Option<String>,
+    /// Whether a sleeping phone gets it at once.
+    pub is_urgent: bool,
+    /// The field `Authorization`, with the token of the server.
+    pub authorization: String,
+    /// The subject of that token.
+    pub subject: String,
 }
 
 /// A subscription as the `toJSON` of a browser's `PushSubscription` returns it.
@@ -63,7 +69,8 @@ impl Subscription {
 struct Browser {
     key: SecretKey,
     auth: Auth,
-    is_gone: bool,
+    /// The answer to every request for it.
+    refusal: Option<Response<String>>,
 }
 
 #[derive(Default)]
@@ -126,15 +133,25 @@ impl PushService {
         let public = URL_SAFE_NO_PAD.encode(key.public_key().to_encoded_point(false).as_bytes());
         let mut shared = self.lock();
         let number = shared.browsers.len() as u64 + 1;
-        shared.browsers.insert(number, Browser { key, auth: Auth::from(auth), is_gone: false });
+        shared.browsers.insert(number, Browser { key, auth: Auth::from(auth), refusal: None });
         let endpoint = format!("{}/push/{number}", self.origin());
         Ok(Subscription { number, endpoint, p256dh: public, auth: URL_SAFE_NO_PAD.encode(auth) })
     }
 
     /// Ends a subscription: the service answers 410 from now on.
     pub fn end(&self, subscription: u64) {
+        self.refuse(subscription, 410, &[], "");
+    }
+
+    /// Gives this answer to all further requests for a subscription.
+    ///
+    /// # Panics
+    /// If the status or a header field is malformed.
+    pub fn refuse(&self, subscription: u64, status: u16, fields: &[(&str, &str)], body: &str) {
+        let head = Response::builder().status(status);
+        let head = fields.iter().fold(head, |head, &(name, value)| head.header(name, value));
         if let Some(browser) = self.lock().browsers.get_mut(&subscription) {
-            browser.is_gone = true;
+            browser.refusal = Some(head.body(body.to_owned()).expect("a well-formed answer"));
         }
     }
 
@@ -203,18 +220,29 @@ async fn receive(
     if let Some(answer) = failure.and_then(Failure::before) {
         return answer;
     }
-    let Some(browser) = shared.browsers.get(&number).filter(|browser| !browser.is_gone) else {
+    let Some(browser) = shared.browsers.get(&number) else {
         return StatusCode::GONE.into_response();
     };
-    let checked = check::headers(&headers, &origin).and_then(|()| {
+    if let Some(refusal) = &browser.refusal {
+        return refusal.clone().into_response();
+    }
+    let field = |name: &str| headers.get(name).and_then(|value| value.to_str().ok()).map(str::to_owned);
+    let checked = check::headers(&headers, &origin).and_then(|subject| {
         let payload = web_push_native::decrypt(body.to_vec(), &browser.key, &browser.auth);
         let payload = payload.map_err(|error| (StatusCode::BAD_REQUEST, format!("decryption: {error}")))?;
-        String::from_utf8(payload).map_err(|_| (StatusCode::BAD_REQUEST, "the payload is no text".into()))
+        let payload = String::from_utf8(payload);
+        Ok(Message {
+            subscription: number,
+            payload: payload.map_err(|_| (StatusCode::BAD_REQUEST, "the payload is no text".to_owned()))?,
+            topic: field("topic"),
+            is_urgent: field("urgency").as_deref() == Some("high"),
+            authorization: field("authorization").unwrap_or_default(),
+            subject,
+        })
     });
     match checked {
-        Ok(payload) => {
-            let topic = headers.get("topic").and_then(|topic| topic.to_str().ok()).map(str::to_owned);
-            shared.messages.push(Message { subscription: number, payload, topic });
+        Ok(message) => {
+            shared.messages.push(message);
             let created = (StatusCode::CREATED, [(header::LOCATION, format!("{origin}/message"))]);
             failure.and_then(Failure::after).unwrap_or_else(|| created.into_response())
         }

@@ -16,6 +16,7 @@ mod hosts;
 pub mod limits;
 mod payload;
 mod sender;
+mod unread;
 mod users;
 pub mod vapid;
 pub mod webhook;

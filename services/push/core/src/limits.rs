@@ -27,8 +27,30 @@ pub const RETRY_MIN: Duration = Duration::from_secs(1);
 /// Longest pause between two attempts, unless a push service asks for more.
 pub const RETRY_MAX: Duration = Duration::from_secs(900);
 
+/// Apple allows a payload to be repeated this long after an error of its servers.
+pub const APNS_PAUSE: Duration = Duration::from_secs(15 * 60);
+
+/// Google allows no earlier repetition of a request that has failed.
+pub const FCM_PAUSE: Duration = Duration::from_secs(10);
+
+/// Google asks for this pause if a quota is used up and the answer names no time.
+pub const FCM_QUOTA_PAUSE: Duration = Duration::from_secs(60);
+
+/// Notifications of an unread channel that an app gets before the further ones count as follow-ups. With a removal each,
+/// 33 channels fit into the 100 messages that FCM stores for a phone.
+pub const FIRST_NOTIFICATIONS: u8 = 2;
+
+/// Pairs of a device and an unread channel whose notifications are counted. At about 100 bytes each, this is 26 MB.
+pub const UNREAD_MAX: usize = 262_144;
+
 /// A notification is given up after this time. A push service keeps it as long for a device that is switched off.
 pub const TIME_TO_LIVE: Duration = Duration::from_secs(24 * 3_600);
 
 /// Lifetime of the token that identifies this server to a push service. RFC 8292 §2 allows 24 hours.
 pub const VAPID_TIME: Duration = Duration::from_secs(12 * 3_600);
+
+/// How long such a token is used. Apple asks for at most one an hour, and the rest of its life allows for wrong clocks.
+pub const VAPID_USE: Duration = Duration::from_secs(6 * 3_600);
+
+/// Push services whose tokens are kept, at about 500 bytes each. Further ones get a new token with each request.
+pub const VAPID_TOKENS_MAX: usize = 1_024;

@@ -22,6 +22,7 @@ use throng_wire::push::{PushKey, PushNotice, PushReport, PushSubscription};
 
 use crate::hosts::{Hosts, host_of};
 use crate::limits::{DELIVERIES_MAX, LONG_PAUSE, REQUESTS_MAX, RETRY_MAX, RETRY_MIN, TIME_TO_LIVE};
+use crate::unread::Unread;
 use crate::users::Users;
 
 /// One device that has to get one notification.
@@ -41,6 +42,8 @@ pub struct Request {
     pub seq: Seq,
     /// Whether the device has to remove the notification of that event.
     pub is_removal: bool,
+    /// Whether an app has got several notifications of this channel, and no removal after them.
+    pub is_follow_up: bool,
     /// Number of channels whose notification the user has not read.
     pub badge: u32,
     pub device: DeviceId,
@@ -59,6 +62,8 @@ pub enum Outcome {
     Refused,
     /// The request failed, or the push service is overloaded. It may have named the time to wait.
     Failed(Option<Duration>),
+    /// The request failed, and its payload must wait for this time. A newer message need not.
+    Deferred(Duration),
 }
 
 /// An effect.
@@ -106,6 +111,8 @@ struct Delivery {
     request: Option<(u64, Content)>,
     /// The time of its entry in [`Sender::waiting`].
     waits_until: Option<Instant>,
+    /// Whether it waits after [`Outcome::Deferred`].
+    is_deferred: bool,
 }
 
 /// The machine that sends notifications.
@@ -119,6 +126,7 @@ pub struct Sender {
     hosts: Hosts<Place>,
     /// Deliveries whose host has room, but whose user has too many requests.
     users: Users<Place>,
+    unread: Unread<Place>,
     requests: BTreeMap<u64, (Place, String)>,
     next_request: u64,
     rng: Rng,
@@ -136,6 +144,7 @@ impl Sender {
             waiting: BTreeSet::new(),
             hosts: Hosts::new(),
             users: Users::new(),
+            unread: Unread::new(now),
             requests: BTreeMap::new(),
             next_request: 1,
             rng: Rng::new(seed),
@@ -193,17 +202,24 @@ impl Sender {
                     if known.content != content {
                         known.content = content;
                         known.since = self.now;
+                        if core::mem::take(&mut known.is_deferred) {
+                            self.wait(place, self.now);
+                        }
                     }
                 }
                 // The outcome of a request to the old subscription does not matter any more.
                 Some(_) | None => {
                     self.forget(&place);
-                    let since = self.now;
-                    let failures = 0;
-                    let request = None;
-                    let waits_until = None;
-                    let delivery =
-                        Delivery { content, badge, subscription, since, failures, request, waits_until };
+                    let delivery = Delivery {
+                        content,
+                        badge,
+                        subscription,
+                        since: self.now,
+                        failures: 0,
+                        request: None,
+                        waits_until: None,
+                        is_deferred: false,
+                    };
                     self.deliveries.insert(place, delivery);
                     self.wait(place, self.now);
                 }
@@ -229,6 +245,9 @@ impl Sender {
             Outcome::Accepted => {
                 self.counters.sent += 1;
                 delivery.failures = 0;
+                if matches!(delivery.subscription, PushSubscription::App { .. }) {
+                    self.unread.record(now, place, sent.1);
+                }
                 if delivery.content != sent {
                     return self.wait(place, now); // a newer message has arrived
                 }
@@ -241,16 +260,27 @@ impl Sender {
                 self.outputs.push_back(Output::Report(PushReport::Gone { tenant, user, device, address }));
             }
             Outcome::Refused => self.counters.dropped += 1,
-            Outcome::Failed(_) if now.since(delivery.since) > TIME_TO_LIVE => self.counters.dropped += 1,
-            Outcome::Failed(wish) => {
-                self.counters.failed += 1;
-                delivery.failures += 1;
-                let pause = pause(delivery.failures, &mut self.rng).max(wish.unwrap_or_default());
-                return self.wait(place, now + pause.min(TIME_TO_LIVE));
+            Outcome::Failed(_) | Outcome::Deferred(_) if now.since(delivery.since) > TIME_TO_LIVE => {
+                self.counters.dropped += 1
+            }
+            Outcome::Failed(wish) => return self.repeat(place, wish),
+            Outcome::Deferred(time) => {
+                delivery.is_deferred = delivery.content == sent;
+                let wish = delivery.is_deferred.then_some(time);
+                return self.repeat(place, wish);
             }
         }
         self.forget(&place);
         self.finish(place.0);
+    }
+
+    /// Plans the next attempt of a delivery that has failed.
+    fn repeat(&mut self, place: Place, wish: Option<Duration>) {
+        let delivery = self.deliveries.get_mut(&place).expect("its request has just ended");
+        self.counters.failed += 1;
+        delivery.failures += 1;
+        let pause = pause(delivery.failures, &mut self.rng).max(wish.unwrap_or_default());
+        self.wait(place, self.now + pause.min(TIME_TO_LIVE));
     }
 
     /// Makes the deliveries ready whose time has come.
@@ -258,7 +288,9 @@ impl Sender {
         self.now = now;
         while let Some((_, place)) = self.waiting.first().copied().filter(|(at, _)| *at <= now) {
             self.waiting.pop_first();
-            self.deliveries.get_mut(&place).expect("a delivery that waits exists").waits_until = None;
+            let delivery = self.deliveries.get_mut(&place).expect("a delivery that waits exists");
+            delivery.waits_until = None;
+            delivery.is_deferred = false;
             self.make_ready(place);
         }
     }
@@ -314,7 +346,8 @@ impl Sender {
             self.requests.insert(id, (place, host));
             let badge = delivery.badge;
             let subscription = delivery.subscription.clone();
-            return Some(Request { id, key, seq, is_removal, badge, device, subscription });
+            let is_follow_up = self.unread.is_follow_up(&place, is_removal);
+            return Some(Request { id, key, seq, is_removal, is_follow_up, badge, device, subscription });
         }
         None
     }

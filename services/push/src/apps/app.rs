@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use std::{fmt, fs, io};
 
@@ -10,6 +11,7 @@ use http_body_util::Full;
 use hyper::header::{AUTHORIZATION, CONTENT_TYPE};
 use hyper::{Request, Response};
 use serde_json::Value;
+use throng_push_core::limits::FCM_PAUSE;
 use throng_push_core::{Outcome, apns, fcm};
 use throng_runtime::unix_millis;
 
@@ -63,6 +65,8 @@ pub struct App {
     pub(crate) name: String,
     provider: Provider,
     token: Shared<Token>,
+    /// Whether the provider has accepted a notification. From then on, a refused device token is not due to the settings.
+    is_proven: AtomicBool,
 }
 
 impl App {
@@ -86,7 +90,7 @@ impl App {
             AppSettings::Fcm(_) => ServiceAccount::read(&bytes).map(|account| Provider::Fcm(account.into())),
         };
         let provider = provider.ok_or_else(|| failed(format!("this is not {expected}")))?;
-        Ok(Self { name: name.to_owned(), provider, token: Shared::new() })
+        Ok(Self { name: name.to_owned(), provider, token: Shared::new(), is_proven: AtomicBool::new(false) })
     }
 
     pub(super) fn origin(&self) -> &'static str {
@@ -132,27 +136,41 @@ impl App {
         request.header(AUTHORIZATION, &token.authorization).body(body.to_string().into()).ok()
     }
 
-    /// Returns the outcome and its reason for the operator. Drops the token if the provider has refused it.
-    pub(super) async fn judge(&self, answer: &Response<Value>, token: &Arc<Token>) -> (Outcome, String) {
+    /// The outcome of a request without an answer.
+    pub(super) fn unanswered(&self) -> Outcome {
+        Outcome::Failed(matches!(self.provider, Provider::Fcm(_)).then_some(FCM_PAUSE))
+    }
+
+    /// Returns the outcome, and its reason if the operator should know it. Drops the token if the provider has refused it.
+    pub(super) async fn judge(
+        &self,
+        answer: &Response<Value>,
+        token: &Arc<Token>,
+    ) -> (Outcome, Option<String>) {
         let status = answer.status().as_u16();
         let body = answer.body();
         let wish = retry_after(answer);
+        let is_proven = self.is_proven.load(Ordering::Relaxed);
         let ((outcome, reason), refusal, age_min) = match self.provider {
-            Provider::Apns(..) => (apns::judge(status, body, wish), 403, APNS_TOKEN_AGE_MIN),
-            Provider::Fcm(_) => (fcm::judge(status, body, wish), 401, FCM_TOKEN_AGE_MIN),
+            Provider::Apns(..) => (apns::judge(status, body, wish, is_proven), 403, APNS_TOKEN_AGE_MIN),
+            Provider::Fcm(_) => (fcm::judge(status, body, wish, is_proven), 401, FCM_TOKEN_AGE_MIN),
         };
+        self.is_proven.fetch_or(outcome == Outcome::Accepted, Ordering::Relaxed);
         if status == refusal && outcome != Outcome::Refused {
             self.token.discard(token, age_min).await;
         }
         let hint = match reason {
             "InvalidProviderToken" => "; check key, key_id and team_id",
             "ExpiredProviderToken" => "; check the clock of this machine",
-            "BadDeviceToken" => "; if that affects all devices, check sandbox",
+            "BadDeviceToken" => "; check sandbox, which builds from Xcode need",
             "DeviceTokenNotForTopic" | "TopicDisallowed" | "BadTopic" => "; check bundle_id",
             "SENDER_ID_MISMATCH" | "PERMISSION_DENIED" => "; check the project and the rights of the account",
             _ => "",
         };
-        (outcome, format!("it answered {status} {reason:.80}{hint}"))
+        let is_routine = outcome == Outcome::Accepted || (outcome == Outcome::Gone && hint.is_empty());
+        let message =
+            body["error"]["message"].as_str().map(|text| format!(" ({text:.300})")).unwrap_or_default();
+        (outcome, (!is_routine).then(|| format!("it answered {status} {reason:.80}{message}{hint}")))
     }
 }
 

@@ -22,6 +22,9 @@ use crate::answer::{ANSWER_BYTES_MAX, LastLogged, REQUEST_TIME_MAX};
 /// While requests wait, a connection gets a PING after this much silence, and is closed after as much again.
 const SILENCE_MAX: Duration = Duration::from_secs(5);
 
+/// Age from which a connection that refuses requests is replaced. Apple blocks servers that connect again and again.
+const CONNECTION_AGE_MIN: Duration = Duration::from_secs(5);
+
 type Requests = http2::SendRequest<Full<Bytes>>;
 
 pub(crate) struct AppClient {
@@ -46,10 +49,10 @@ impl AppClient {
 
     pub(crate) async fn send(&self, notification: &throng_push_core::Request) -> Outcome {
         let ended = self.attempt(notification).await;
-        let (outcome, reason) = ended.unwrap_or_else(|error| (Outcome::Failed(None), error.to_string()));
-        if !matches!(outcome, Outcome::Accepted | Outcome::Gone)
-            && self.logged[usize::from(outcome == Outcome::Refused)].is_due()
-        {
+        let (outcome, reason) =
+            ended.unwrap_or_else(|error| (self.app.unanswered(), Some(error.to_string())));
+        let is_refusal = matches!(outcome, Outcome::Refused | Outcome::Gone);
+        if let Some(reason) = reason.filter(|reason| self.logged[usize::from(is_refusal)].is_due(reason)) {
             let to = self.app.origin();
             let name = &self.app.name;
             tracing::warn!(to, reason, "cannot send a push notification to the app {name}");
@@ -57,14 +60,24 @@ impl AppClient {
         outcome
     }
 
-    async fn attempt(&self, notification: &throng_push_core::Request) -> io::Result<(Outcome, String)> {
+    async fn attempt(
+        &self,
+        notification: &throng_push_core::Request,
+    ) -> io::Result<(Outcome, Option<String>)> {
         let connection = self.connection.get(|requests| !requests.is_closed(), self.connect()).await?;
         let token = self.app.token().await?;
         let Some(request) = self.app.request(notification, &token) else {
-            return Ok((Outcome::Refused, "the device token does not fit this provider".into()));
+            return Ok((Outcome::Refused, Some("the device token does not fit this provider".into())));
         };
         match timeout(REQUEST_TIME_MAX, exchange(Requests::clone(&connection), request)).await {
-            Ok(answer) => Ok(self.app.judge(&answer?, &token).await),
+            Ok(answer) => {
+                let answer = answer?;
+                // APNs can keep giving this answer on a connection, however old the token is.
+                if answer.body()["reason"] == "TooManyProviderTokenUpdates" {
+                    self.connection.discard(&connection, CONNECTION_AGE_MIN).await;
+                }
+                Ok(self.app.judge(&answer, &token).await)
+            }
             Err(late) => {
                 self.connection.discard(&connection, Duration::ZERO).await; // it may answer nothing but PINGs
                 Err(late.into())

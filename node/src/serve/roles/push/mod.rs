@@ -6,7 +6,7 @@ use std::fs;
 use std::path::Path;
 use std::sync::Arc;
 
-use throng_push::{App, Figures, Options, Port, Service, VapidKey};
+use throng_push::{App, Figures, Identity, Options, Port, Service, VapidKey};
 use throng_router::{RouterHandle, RouterInput};
 use throng_tokens::keyring::PUSH_KEY_FILE;
 use throng_tokens::write_private;
@@ -34,7 +34,7 @@ impl PushRole {
         }
         make_key(&config.keys)?;
         let figures = Arc::<Figures>::default();
-        let service = start_service(config, &load_apps(config)?, &figures, move |report| {
+        let service = start_service(config, &Credentials::load(config)?, &figures, move |report| {
             router.of(router.loops().of_report(&report)).send(RouterInput::Push(report))
         })?;
         Ok(Some(Self { service, figures }))
@@ -58,15 +58,14 @@ impl PushRole {
 /// Starts a service that sends the notifications of one router.
 fn start_service(
     config: &Config,
-    apps: &[Arc<App>],
+    credentials: &Credentials,
     figures: &Arc<Figures>,
     report: impl Fn(PushReport) + Send + 'static,
 ) -> Result<Service, Failure> {
     let settings = config.push.clone();
     let options = Options {
-        key: existing_key(&config.keys)?,
-        contact: settings.contact,
-        apps: apps.to_vec(),
+        identity: Arc::clone(&credentials.identity),
+        apps: credentials.apps.clone(),
         webhook: settings.webhook,
         allow_private: settings.allow_private,
         followed: config.traces.as_ref().map(|traces| Arc::clone(&traces.followed)),
@@ -76,10 +75,21 @@ fn start_service(
         .map_err(|e| Failure::runtime("cannot start the push service", e))
 }
 
-/// Reads the keys of the apps. Only processes that send notifications need these files.
-fn load_apps(config: &Config) -> Result<Vec<Arc<App>>, Failure> {
-    let apps = config.push.apps.iter().map(|(name, settings)| App::load(name, settings).map(Arc::new));
-    apps.collect::<Result<_, _>>().map_err(|error| Failure::Config(error.to_string()))
+/// The keys and tokens that all services of a process share.
+struct Credentials {
+    identity: Arc<Identity>,
+    apps: Vec<Arc<App>>,
+}
+
+impl Credentials {
+    /// Only processes that send notifications need these files.
+    fn load(config: &Config) -> Result<Self, Failure> {
+        let urls = [config.accounts.url.as_deref().unwrap_or_default(), &config.discovery.url];
+        let identity = Identity::new(existing_key(&config.keys)?, config.push.contact.as_deref(), &urls);
+        let apps = config.push.apps.iter().map(|(name, settings)| App::load(name, settings).map(Arc::new));
+        let apps = apps.collect::<Result<_, _>>().map_err(|error| Failure::Config(error.to_string()))?;
+        Ok(Self { identity: Arc::new(identity), apps })
+    }
 }
 
 fn existing_key(keys: &Path) -> Result<VapidKey, Failure> {

@@ -15,13 +15,13 @@ use std::time::Instant;
 
 use crossbeam_channel::{Receiver, Sender, bounded};
 use throng_gateway::{LoopInput, RemoteRouters, Report, Reporter, RouterPort, Routers};
-use throng_push::{App, Figures, Service};
+use throng_push::{Figures, Service};
 use throng_runtime::{Clock, Interest, Poller, Waker};
 use throng_wire::NodeId;
 use throng_wire::link::{GatewayId, ToGateway, ToRouter};
 use throng_wire::push::{PushNotice, PushReport};
 
-use super::{existing_key, load_apps, start_service};
+use super::{Credentials, start_service};
 use crate::error::Failure;
 use crate::random::random_u64;
 use crate::serve::roles::drain::MISSED_MAX;
@@ -87,7 +87,7 @@ impl PushRelay {
         if config.router || !config.roles.push {
             return Ok(None);
         }
-        existing_key(&config.keys)?;
+        let credentials = Credentials::load(config)?;
         let routers = Routers::Remote(RemoteRouters {
             nodes: remote.nodes.clone(),
             cluster: cluster.id,
@@ -104,7 +104,7 @@ impl PushRelay {
         let links = PushLinks { id: GatewayId(random_u64()?), reports, waker: Waker::new().map_err(failed)? };
         let relay = Relay {
             config: config.clone(),
-            apps: load_apps(config)?,
+            credentials,
             routers: RouterPort::new(routers, links.id, random_u64()?, clock.now()).map_err(failed)?,
             own_reports,
             reporter: Reporter::default(),
@@ -136,7 +136,7 @@ fn failed(error: std::io::Error) -> Failure {
 
 struct Relay {
     config: Config,
-    apps: Vec<Arc<App>>,
+    credentials: Credentials,
     routers: RouterPort,
     own_reports: Receiver<Report>,
     reporter: Reporter,
@@ -189,8 +189,10 @@ impl Relay {
                     let _ = sender.send(report); // an error means that the link has ended
                     waker.wake();
                 };
-                self.senders
-                    .insert(node, (start_service(&self.config, &self.apps, &self.figures, report)?, reports));
+                self.senders.insert(
+                    node,
+                    (start_service(&self.config, &self.credentials, &self.figures, report)?, reports),
+                );
                 self.routers.push(node, ToRouter::PushOffer);
             }
             LoopInput::RouterDown(node) => self.end(node),

@@ -76,6 +76,23 @@ fn a_newer_message_replaces_one_that_waits_and_follows_one_in_flight() {
 }
 
 #[test]
+fn a_deferred_payload_waits_but_a_newer_message_does_not() {
+    let mut sender = Sender::new(1, Instant::ZERO);
+    let deferred = Outcome::Deferred(Duration::from_secs(900));
+    notice(&mut sender, 0, due(1, 5, &[1]));
+    run(&mut sender, 0);
+    ends(&mut sender, 0, 1, deferred);
+    assert_eq!(run(&mut sender, 899_999).0, []);
+    assert_eq!(run(&mut sender, 900_000).0, [(2, 1, 5)]);
+    ends(&mut sender, 900_000, 2, deferred);
+    notice(&mut sender, 900_001, due(1, 6, &[1]));
+    assert_eq!(run(&mut sender, 900_001).0, [(3, 1, 6)]);
+    notice(&mut sender, 900_002, due(1, 7, &[1]));
+    ends(&mut sender, 900_003, 3, deferred);
+    assert_eq!(run(&mut sender, 905_000).0, [(4, 1, 7)], "it arrived while the request was in flight");
+}
+
+#[test]
 fn what_is_cancelled_or_logged_out_is_not_repeated() {
     let mut sender = Sender::new(1, Instant::ZERO);
     (1..=2).for_each(|user| notice(&mut sender, 0, due(user, 5, &[1])));
