@@ -658,8 +658,8 @@ export interface AccountsApi {
   logout(): Promise<void>;
   /**
    * Changes the password and ends all logins, also this one. Returns a new one, which is now `current`: close the
-   * client and connect again with it. Rejects with `forbidden` if `password` is wrong. `endPrograms` also ends the
-   * keys of the user's bots, and the user's incoming webhooks.
+   * client and connect again with it. Rejects with `forbidden` if `password` is wrong. The keys of the user's bots
+   * and the user's incoming webhooks end too, unless `endPrograms` is false.
    */
   changePassword(password: string, newPassword: string, endPrograms?: boolean): Promise<Account>;
   me(): Promise<Profile>;

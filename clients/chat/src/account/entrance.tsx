@@ -14,7 +14,7 @@ import { later } from "../ui/later.tsx";
 import type { EntranceProps } from "../ui/more-api.ts";
 import { Title } from "../ui/title.tsx";
 import { useAttempt } from "../ui/use-attempt.ts";
-import { EndPrograms, Form } from "./form.tsx";
+import { Form, KeepPrograms } from "./form.tsx";
 import { FLOW, ProviderButton, WAS_USED } from "./provider.tsx";
 import { askPublicly } from "./requests.ts";
 import { SecondStep } from "./second-factor.tsx";
@@ -171,8 +171,8 @@ function OfferForm({ offer, code, enter }: OfferFormProps) {
   return offer.account ? (
     <Form
       verb="Save and log in"
-      act={({ password, end_programs }) =>
-        enter("/v1/password/reset", { code, password, end_programs: !!end_programs })
+      act={({ password, keep_programs }) =>
+        enter("/v1/password/reset", { code, password, end_programs: !keep_programs })
       }
     >
       <Title text="Choose a new password" />
@@ -180,7 +180,7 @@ function OfferForm({ offer, code, enter }: OfferFormProps) {
         This is for <b>@{offer.account}</b>. All devices of that account will be logged out.
       </p>
       <Field label="New password" name="password" type="password" autocomplete="new-password" hint={hint} />
-      <EndPrograms count={offer.program_keys} />
+      <KeepPrograms count={offer.program_keys} />
     </Form>
   ) : (
     <>

@@ -68,12 +68,12 @@ export function Outlast() {
   );
 }
 
-/** Offers to end the keys of bots and the webhooks along with a password, if there are any. */
-export function EndPrograms({ count }: { count: number | undefined }) {
+/** Offers to keep the keys of bots and the webhooks that a new password would end, if there are any. */
+export function KeepPrograms({ count }: { count: number | undefined }) {
   return count ? (
     <label class="option">
-      <input type="checkbox" name="end_programs" />
-      Also end my bot keys and webhooks ({count}), because someone else may have had access
+      <input type="checkbox" name="keep_programs" />
+      Keep my bot keys and webhooks ({count}). No one else has had my password.
     </label>
   ) : null;
 }

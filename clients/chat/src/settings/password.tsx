@@ -1,7 +1,7 @@
 /** The form that changes the password. */
 
 import { useEffect, useState } from "preact/hooks";
-import { EndPrograms } from "../account/form.tsx";
+import { KeepPrograms } from "../account/form.tsx";
 import { useAnswer, useMe } from "../account/requests.ts";
 import { PASSWORD } from "../model/rules.ts";
 import { Field, Problem } from "../ui/field.tsx";
@@ -20,7 +20,7 @@ export function Password() {
     const data = new FormData(form);
     setState("busy");
     await session
-      .changePassword(String(data.get("old")), String(data.get("new")), data.has("end_programs"))
+      .changePassword(String(data.get("old")), String(data.get("new")), !data.has("keep_programs"))
       .finally(() => setState(undefined));
   };
   const submit = (event: SubmitEvent) => {
@@ -33,7 +33,7 @@ export function Password() {
     <form class="fields" onSubmit={submit}>
       <Field label="Current password" name="old" type="password" autocomplete="current-password" />
       <Field label="New password" name="new" type="password" autocomplete="new-password" hint={HINT} />
-      <EndPrograms count={bots?.program_keys} />
+      <KeepPrograms count={bots?.program_keys} />
       <Problem>{problem}</Problem>
       <button class="go" aria-busy={state === "busy"}>
         Change password
