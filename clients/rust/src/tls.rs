@@ -76,7 +76,7 @@ fn add(store: &mut RootCertStore, file: &Path) -> io::Result<()> {
     let certificates: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(text.as_bytes()).collect();
     let (added, _) = store.add_parsable_certificates(certificates.map_err(|error| named(&error))?);
     if added == 0 {
-        return Err(named(&"no certificate in it"));
+        return Err(named(&"no certificate in it; it must be PEM, saved as UTF-8"));
     }
     Ok(())
 }

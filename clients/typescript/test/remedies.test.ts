@@ -112,7 +112,6 @@ scenario("mistakes in chats, messages and files name their cause and their remed
     [() => group.react(seq, ":+1:"), "one emoji", "not its name"],
     [() => group.pin(99), "does not exist", "Check its seq"],
     [() => group.delete(0), "1 or more", "Use its seq"],
-    [() => files.upload(group.id, new Blob([])), "the file is empty", "choose another"],
     [() => files.upload(group.id, "notes.txt" as never), 'not "notes.txt"', "a Blob or File"],
     [async () => stored((await sendFiles(group, "", [elsewhere]))[0]), "channel of its upload", "Upload it again"],
     [() => files.links(group.id, seq), "no such message with files", "Check its seq"],

@@ -32,7 +32,7 @@ impl Files {
     /// Announces a local file for one message in this channel. [`Files::upload`] sends its bytes.
     ///
     /// # Errors
-    /// [`FileError::Refused`] if the user may not send there, the file is empty or too large, or a quota is used up;
+    /// [`FileError::Refused`] if the user may not send there, the file is too large, or a quota is used up;
     /// [`FileError::Metadata`] for a photo in an encrypted channel; otherwise see [`FileError`].
     pub async fn begin(
         &self,

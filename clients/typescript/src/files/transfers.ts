@@ -1,6 +1,5 @@
 import type { ConnectOptions, ThrongError } from "../api.js";
 import { checkId, checkNumber, checkType, demand } from "../base/arguments.js";
-import { failure, thrown } from "../base/errors.js";
 import { httpAddressOf, request } from "../base/http.js";
 import type { Attachment } from "../client/attachments.js";
 import { isEncrypted } from "../wire/values.js";
@@ -42,7 +41,6 @@ export class HttpTransfers implements Transfers {
 
   async upload(channel: string, content: Blob, options: UploadOptions = {}): Promise<Attachment> {
     demand(content, "content", content instanceof Blob, "a Blob or File");
-    if (!content.size) throw thrown(failure("limit", "the file is empty; choose another one", "give up"));
     demand(
       channel,
       "channel",
