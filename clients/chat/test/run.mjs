@@ -33,6 +33,7 @@ await build({
     "@throng/client": `${here}../../typescript/src/index.ts`,
     "@throng/client/encryption": `${here}../../typescript/dist/encryption/index.js`,
     "@throng/client/peek": `${here}../../typescript/dist/encryption/peek.js`,
+    "@throng/client/push": `${here}../../typescript/src/push.ts`,
     "@throng/client/worker": `${here}../../typescript/src/worker.ts`,
   },
   sourcemap: "inline",

@@ -14,8 +14,10 @@ import { SignedOut } from "./base/signed-out.js";
 import type { Refreshing, Reusable } from "./engine/store.js";
 import type * as Http from "./openapi.js";
 
+const PREFIX = "/throng-login/";
+
 /** The name of a user's cache, and the address of its only entry. The cache exists while the login is shared. */
-const nameOf = (user: UserId): string => `/throng-login/${user}`;
+const nameOf = (user: UserId): string => PREFIX + user;
 
 type Copy = Http.Refresh & { readonly device: string };
 
@@ -64,6 +66,10 @@ const read = async (user: UserId): Promise<Copy | undefined> => (await caches.ma
 
 /** Whether {@link sharedToken} has a login of this user. */
 export const isLoginShared = async (user: UserId): Promise<boolean> => !!(await read(user));
+
+/** The users for whom {@link shareLogin} was called, and whose logins have not ended. */
+export const sharedLogins = async (): Promise<UserId[]> =>
+  (await caches.keys()).flatMap((name) => (name.startsWith(PREFIX) ? [name.slice(PREFIX.length)] : []));
 
 /**
  * Returns a new access token in a service worker. `url` is that of `Accounts`. Rejects with a ThrongError, or with

@@ -3,6 +3,7 @@
 import { type ChannelEvent, type ChannelId, type ChannelInfo, eventAt } from "@throng/client";
 import { gist, spelledOut } from "../base/gist.ts";
 import { type Push, tagOf } from "../base/push-messages.ts";
+import { replace } from "../base/webkit.ts";
 import { calls } from "../model/attention.ts";
 import { findCause } from "./cause.ts";
 import type { Session } from "./session.ts";
@@ -100,7 +101,7 @@ export class Notifications {
     if (this.#session.ended.aborted) return;
     const data: Push = { user: this.#session.me, channel: info.id, seq: message?.seq ?? info.head };
     const options = { body, tag: tagOf(data), icon: "icon.png", data, ...how };
-    await worker.showNotification(this.#session.title(info) || "Throng", options);
+    await replace(worker, this.#session.title(info) || "Throng", options);
   }
 
   async #textOf({ class: kind }: ChannelInfo, message: ChannelEvent | undefined): Promise<string> {

@@ -58,9 +58,23 @@ export class Notifier extends Value<Notifying> {
         session.client.state.subscribe(() => this.#shown.checkSoon()),
       );
       this.#watch(); // notes what is unread already, so that the next message counts as new
-      if (Notification.permission === "denied") this.set("blocked");
-      else if (read(this.#key) && Notification.permission === "granted") void this.#start();
+      void this.#review();
+      document.addEventListener("visibilitychange", () => document.hidden || this.#review(), { signal });
+      navigator.permissions?.query({ name: "notifications" }).then(
+        (status) => status.addEventListener("change", () => this.#review(), { signal }),
+        () => {},
+      );
     }
+  }
+
+  /** The reader may change the permission at any time, and the browser may end the subscription. */
+  async #review(): Promise<void> {
+    const { permission } = Notification;
+    if (permission === "denied") return this.set("blocked");
+    if (permission !== "granted" || !read(this.#key)) return this.set("off");
+    if (!this.#isOn) return this.#start();
+    if (this.snapshot === "on" && (await hasSubscription())) return;
+    if (this.#isOn) await this.#subscribe();
   }
 
   /** Asks the reader for permission, so it must be called for a click. */
@@ -89,19 +103,23 @@ export class Notifier extends Value<Notifying> {
   }
 
   async #start(): Promise<void> {
-    this.set("open");
     // This part loads late, so the open chat may have been read before it could notice.
     const place = route.snapshot;
     if (place.page === "chat" && isSeen(place.id)) void this.#shown.withdraw(place.id);
     void this.#shown.adopt();
+    await this.#subscribe();
+  }
+
+  async #subscribe(): Promise<void> {
+    this.set("open");
     try {
       await registerWorker();
       await subscribe(await navigator.serviceWorker.ready, this.#server);
       if (!read(this.#key) || this.#end.signal.aborted) return;
       await shareLogin(this.#session.accounts).catch(() => {}); // the worker can notify without the text
-      if (read(this.#key)) this.set("on");
+      if (this.#isOn) this.set("on");
     } catch {
-      // The server or the browser sends no push messages, or there is no connection. The next start tries again.
+      // The server or the browser sends no push messages, or there is no connection. The next review tries again.
     }
   }
 
@@ -150,6 +168,11 @@ export class Notifier extends Value<Notifying> {
     const answer = data.type === "opened" ? isMine && "mine" : isMine && isSeen(data.channel) && "seen";
     ports[0]?.postMessage(answer);
   }
+}
+
+async function hasSubscription(): Promise<boolean> {
+  const worker = await navigator.serviceWorker.ready;
+  return !!(await worker.pushManager.getSubscription().catch(() => null));
 }
 
 const notifiers = new WeakMap<Session, Notifier>();

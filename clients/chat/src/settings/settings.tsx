@@ -116,7 +116,7 @@ const HINTS: Readonly<Record<Notifying, string>> = {
   on: "Also while Throng is closed, as long as this browser runs.",
   open: "Only while Throng is open, because this browser or the server sends no push messages.",
   blocked: "This browser blocks them. Allow notifications for this page in the browser’s settings, then reload.",
-  missing: "This browser has none, or the page is not on https.",
+  missing: "This browser has none, or the page is not on https. On an iPhone or iPad, add the page to the Home Screen.",
 };
 
 function Notifications() {

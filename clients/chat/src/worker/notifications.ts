@@ -6,6 +6,7 @@ import { spelledOut } from "../base/gist.ts";
 import { deleteNames, readNames } from "../base/names.ts";
 import { deletePhotos } from "../base/photos.ts";
 import { type Asked, type Opened, type Push, tagOf } from "../base/push-messages.ts";
+import { isWebKit, replace, tagged } from "../base/webkit.ts";
 import { describe, type Words } from "./describe.ts";
 
 declare const self: ServiceWorkerGlobalScope;
@@ -14,6 +15,8 @@ declare const self: ServiceWorkerGlobalScope;
 const ANSWER_MS = 1_000;
 /** How long a notification waits for its text. */
 const TEXT_MS = 3_000;
+/** On iOS, a late text would be a second notification. WebKit allows 30 s for the first. */
+const WEBKIT_TEXT_MS = 10_000;
 
 /**
  * The push messages in progress, by tag. A late text must not replace a newer one, or bring back one that was closed.
@@ -48,18 +51,37 @@ async function notify(push: Push): Promise<void> {
     // The login may have ended in the meantime. Browsers demand a notification for every push message.
     const hasEnded = wasShared && !(await isShared(user));
     if (hasEnded) await Promise.all([deleteNames(user), deletePhotos(user)]);
-    if (seen.includes("seen") || due.get(tag) !== push) return;
+    const isSeen = seen.includes("seen");
     const { title, body, seq } = hasEnded ? { ...plain, title: "Throng" } : words;
     // Without `renotify`, a notification that replaces an unread one of its chat appears without a sound or a banner.
     const options = { body, tag, renotify, icon: "icon.png", data: { user, channel, seq } };
-    await self.registration.showNotification(title, options);
+    if (!isSeen && due.get(tag) === push) await replace(self.registration, title, options);
+    else if (isWebKit()) await showNeedlessly(title, options, isSeen);
   };
   const withEmoji = async (words: Words) => ({ ...words, body: await spelledOut(words.body) });
   const fetched = wasShared ? describe(push, names).then(withEmoji, () => plain) : plain;
-  const first = await Promise.race([fetched, new Promise<Words>((resolve) => setTimeout(resolve, TEXT_MS, plain))]);
+  const first = await within(isWebKit() ? WEBKIT_TEXT_MS : TEXT_MS, fetched, plain);
   await show(first, true);
-  if ((await fetched) !== first) await show(await fetched, false);
+  if (!isWebKit() && (await fetched) !== first) await show(await fetched, false);
   if (due.get(tag) === push) due.delete(tag);
+}
+
+/**
+ * WebKit ends the subscription at the third push message that shows nothing. So this shows one without a sound although
+ * its chat is on the screen, or a newer one has arrived, whose text then stays.
+ */
+async function showNeedlessly(title: string, options: { tag: string; data: Push }, isSeen: boolean): Promise<void> {
+  const { registration } = self;
+  const newer = (await tagged(registration, options.tag)).find(({ data }) => data?.seq > options.data.seq);
+  const content = newer && { body: newer.body, data: newer.data };
+  await replace(registration, newer?.title ?? title, { ...options, ...content, silent: true });
+  if (isSeen) for (const shown of await tagged(registration, options.tag)) shown.close();
+}
+
+function within<T>(ms: number, task: T | Promise<T>, otherwise: T): Promise<T> {
+  let timer: ReturnType<typeof setTimeout>;
+  const late = new Promise<T>((resolve) => (timer = setTimeout(resolve, ms, otherwise)));
+  return Promise.race([task, late]).finally(() => clearTimeout(timer));
 }
 
 const isShared = (user: UserId) => isLoginShared(user).catch(() => false);

@@ -1,6 +1,7 @@
 /** Runs without any page: it starts the app offline, and shows the notifications that arrive as push messages. */
 
 import "./notifications.ts";
+import "./subscription.ts";
 import { deleteOldBuilds, install, serve } from "./shell.ts";
 
 declare const self: ServiceWorkerGlobalScope;

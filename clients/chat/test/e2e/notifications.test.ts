@@ -360,6 +360,26 @@ scenario("a service worker and the pages share a login without ending it", NO_NO
   assert.deepEqual(found, [[200, 200, 200, 200, 200], "the login has ended", false]);
 });
 
+scenario("the switch shows what the browser has taken away", NO_NODE, async () => {
+  const service = await PushService.start();
+  const page = await openWindow(browser, server.url, ALLOWED);
+  await service.serve(page);
+  await page.reload();
+  await signUp(page, fresh("gil"));
+  await turnOn(page, false);
+  await click(page, "Account", "Settings");
+  await page.getByText("Also while Throng is closed").waitFor();
+  await page.evaluate(() => {
+    PushManager.prototype.getSubscription = async () => null;
+    PushManager.prototype.subscribe = () => Promise.reject(new Error("no push service"));
+    document.dispatchEvent(new Event("visibilitychange"));
+  });
+  await page.getByText("Only while Throng is open").waitFor();
+  await page.context().clearPermissions();
+  await page.getByRole("switch", { name: "Notifications", checked: false }).waitFor();
+  service.stop();
+});
+
 scenario("notifications are offered once, after the first message of the user", false, async () => {
   const page = await openWindow(browser, server.url);
   const other = await openWindow(browser, server.url);
