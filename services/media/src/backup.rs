@@ -5,7 +5,8 @@
 //!   header tenant: u32, channel: 16 bytes, blob: 16 bytes, variant: u8, size: u64; big-endian
 //! ```
 
-use std::io::{self, Read, Write};
+use std::fs::File;
+use std::io::{self, Read, Seek, Write};
 use std::sync::Arc;
 
 use bytes::{Buf, BufMut, Bytes};
@@ -17,7 +18,7 @@ use throng_wire::frame::Blob;
 use throng_wire::{BlobId, ChannelId, Tenant};
 
 use crate::blocks::Blocks;
-use crate::limits::{CHUNK_BYTES, OVERHEAD_BYTES, PACK_READ_AHEAD};
+use crate::limits::{CHUNK_BYTES, OVERHEAD_BYTES, PACK_READ_AHEAD, s3_part_bytes};
 use crate::store::Store;
 use crate::{Error, Location, Media, Object, Variant};
 
@@ -145,6 +146,17 @@ impl Archive {
     /// A failure of the store or of the reader.
     pub async fn upload(&self, name: &str, bytes: impl Read + Send) -> Result<(), Error> {
         self.0.write(&self.path(name), &self.0.root, blocks_of(bytes)).await.map(drop)
+    }
+
+    /// Like [`Archive::upload`], for a file of any size.
+    ///
+    /// # Errors
+    /// A failure of the store or of the file.
+    pub async fn upload_file(&self, name: &str, mut file: &File) -> Result<(), Error> {
+        file.rewind()?;
+        let mut blocks = blocks_of(file);
+        blocks.part_bytes = s3_part_bytes(file.metadata()?.len());
+        self.0.write(&self.path(name), &self.0.root, blocks).await.map(drop)
     }
 
     /// # Errors

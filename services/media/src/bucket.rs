@@ -14,7 +14,7 @@ use object_store::{
 
 use crate::Error;
 use crate::blocks::Blocks;
-use crate::limits::{S3_PART_BYTES, S3_REQUEST_TIME_MAX, S3_RETRIES, S3_RETRY_TIME_MAX, S3_SILENCE_MAX};
+use crate::limits::{S3_REQUEST_TIME_MAX, S3_RETRIES, S3_RETRY_TIME_MAX, S3_SILENCE_MAX};
 use crate::location::BucketUrl;
 
 /// The ending of an object with the key and the id of an open multipart upload. A list of objects does not show those.
@@ -82,8 +82,8 @@ impl Bucket {
 
     /// Writes an object. While that takes several requests, there is a note next to `draft`.
     pub(crate) async fn write(&self, to: &Path, draft: &Path, blocks: &mut Blocks<'_>) -> Result<(), Error> {
-        let first = blocks.next(S3_PART_BYTES).await?;
-        if first.content_length() < S3_PART_BYTES {
+        let first = blocks.next(blocks.part_bytes).await?;
+        if first.content_length() < blocks.part_bytes {
             self.s3.put(to, first).await?;
             return Ok(());
         }
@@ -114,7 +114,7 @@ impl Bucket {
         let mut parts = Vec::new();
         while block.content_length() > 0 {
             parts.push(self.s3.put_part(to, id, parts.len(), block).await?);
-            block = blocks.next(S3_PART_BYTES).await?;
+            block = blocks.next(blocks.part_bytes).await?;
         }
         self.s3.complete_multipart(to, id, parts).await?;
         Ok(())

@@ -43,6 +43,15 @@ pub const FREED_BYTES: u64 = 1 << 20;
 /// Bytes that are sent to S3 at a time, and that an upload holds: the smallest part that S3 accepts.
 pub const S3_PART_BYTES: usize = 5 << 20;
 
+/// Parts of one object in S3.
+const S3_PARTS_MAX: u64 = 10_000;
+
+/// Returns the size of the parts for an object of this size. It grows from 52 GB on, and is the same for all parts of an
+/// object, because R2 demands that.
+pub fn s3_part_bytes(size: u64) -> usize {
+    (size.div_ceil(S3_PARTS_MAX) as usize).max(S3_PART_BYTES)
+}
+
 /// Size of the largest blob in S3, in bytes: what S3 copies in one request.
 pub const S3_BLOB_BYTES_MAX: u64 = 5_000_000_000;
 
@@ -109,3 +118,18 @@ pub const EXPECTED_BLOBS: usize = 3;
 
 /// The time within which they must have asked for them.
 pub const EXPECTED_LIFE: Duration = Duration::from_secs(300);
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_object_of_any_size_fits_into_the_parts_that_s3_allows() {
+        let last_with_smallest = 10_000 * (5 << 20);
+        for size in [0, last_with_smallest, last_with_smallest + 1, 100_000_000_000, 5 << 40] {
+            let part = s3_part_bytes(size) as u64;
+            assert!((5 << 20..=5 << 30).contains(&part) && size.div_ceil(part) <= 10_000, "{size}: {part}");
+        }
+        assert_eq!(s3_part_bytes(last_with_smallest), S3_PART_BYTES);
+    }
+}
