@@ -9,6 +9,7 @@
 mod address;
 mod archive;
 mod backup;
+mod backup_record;
 mod chat;
 mod cli;
 mod duration;

@@ -431,7 +431,7 @@ fn a_restored_backup_serves_its_messages_and_accepts_new_ones() {
     assert_refused(&restore_to(&data, &secret), 1, &["is not empty"]);
     assert_refused(&restore_to(&new, &other), 1, &["is not the secret"]);
     let said = throng(&["restore", path(&backup), "--data-dir", path(&new)]);
-    assert_refused(&said, 2, &["has the token key", "--secret FILE", "--without-token-key"]);
+    assert_refused(&said, 2, &["is encrypted", "--secret FILE", "--without-token-key"]);
     assert_eq!(node.terminate(), Some(0));
 
     let restore = || restore_to(&new, &secret);

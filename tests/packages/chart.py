@@ -139,7 +139,9 @@ class TheChart(unittest.TestCase):
             pod.publish(self.dns)
             wait("it waits", lambda: fetch(f"http://{pod.address}:4402/livez"))
         ops = ",".join(pod.address for pod in self.pods.values())
-        restore = f"throng restore /series --without-token-key --adopt-database --without-ledger --data-dir=/etc/throng --ops={ops}".split()
+        (SCRATCH / backup.name / "tmp/series/secret").write_text(PASSWORD)
+        flags = "--secret=/series/secret --without-token-key --adopt-database --without-ledger --data-dir=/etc/throng"
+        restore = f"throng restore /series {flags} --ops={ops}".split()
         self.assertRaisesRegex(AssertionError, "token.not-before", self.pods[1].container.run, *restore)
         (SCRATCH / "throng-cluster/keys/token.not-before").write_text(str(int(time.time())))
         self.issue("--nodes=4")

@@ -36,7 +36,7 @@ renewal:
 backup:
   # A prefix in S3, such as s3://backups/throng. The job has the variables in env and envFrom.
   to: ""
-  # The Secret whose file `secret` encrypts the keys in the backups.
+  # The Secret whose file `secret` encrypts the backups.
   secret: throng-backup
   schedule: "0 */6 * * *"
   keep: 30d

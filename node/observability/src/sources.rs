@@ -8,6 +8,7 @@ use std::time::Instant;
 use throng_gateway::tls::CurrentCertificates;
 use throng_gateway::{CodeCounts, GatewayHandle, HOLDERS, LoopStats};
 use throng_gateway_core::{Denial, MemoryUse};
+use throng_ops::backup::BackupsView;
 use throng_ops::health::Health;
 use throng_ops::members::NodeView;
 use throng_ops::quorum::Missing;
@@ -113,6 +114,9 @@ pub trait Program: Send + Sync {
 
     /// Returns the requests that the operations port has refused, by reason.
     fn refused_requests(&self) -> BTreeMap<String, u64>;
+
+    /// Returns what this process knows about backups, if it has the storage role.
+    fn backups(&self) -> Option<BackupsView>;
 
     /// Returns the results of scrubs, if this process has the storage role.
     fn scrub(&self) -> Option<ScrubView>;

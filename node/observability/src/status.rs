@@ -188,6 +188,7 @@ impl Sources {
             database: self.database(),
             database_id: self.claim.id(),
             health: self.health(),
+            backups: self.program.backups(),
             clock: ClockView {
                 system_ms: wall_clock::read().system_ms as u64,
                 trusted_ms: unix_millis(),

@@ -1,5 +1,7 @@
 //! `POST /backup`: a node sends one part of a backup, and `throng backup` collects the parts.
 
+use std::fmt;
+
 use serde::{Deserialize, Serialize};
 
 /// The part that a node is asked for.
@@ -23,6 +25,53 @@ pub enum Order {
     Keys,
     /// The node writes shards to a bucket itself. It answers with a line of JSON for each, and with empty lines while it works.
     Share(Share),
+    /// Like [`Order::Share`], with encrypted files. A node of version 0.1 would ignore a key in a field, and refuses this.
+    EncryptedShare(Share, ChainKey),
+    /// The node notes that a backup is complete.
+    Made(Made),
+}
+
+impl Order {
+    /// Returns the order without its key, for the audit log.
+    pub fn redacted(self) -> Self {
+        match self {
+            Self::EncryptedShare(share, _) => Self::Share(share),
+            other => other,
+        }
+    }
+}
+
+/// The key of the files of one full backup and of the incremental ones after it.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct ChainKey(pub [u8; 32]);
+
+impl fmt::Debug for ChainKey {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("ChainKey(..)")
+    }
+}
+
+/// A complete backup.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Made {
+    /// When it began, Unix milliseconds.
+    pub began_ms: u64,
+    /// Its absolute path on the machine of the command, unless it is in a bucket.
+    pub folder: Option<String>,
+}
+
+/// What a node knows about the backups of its cluster, in `/status`.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct BackupsView {
+    /// The time since the last complete backup began. If there is none, for how long the node has waited for one.
+    pub age_ms: u64,
+    /// Whether there is one.
+    pub is_made: bool,
+    /// Whether it is on the file system of this node's data.
+    pub is_on_own_disk: bool,
+    /// The clusters from which this one was restored, as the names of backups have them, once `throng adopt-files` has
+    /// confirmed their end. Its backups then displace theirs.
+    pub replaced: Vec<String>,
 }
 
 /// The shards that one node writes.

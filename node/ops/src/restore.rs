@@ -55,6 +55,9 @@ impl Group {
 /// The backup and the flags of a restore. Only a command with the same choices continues a restore.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Choices {
+    /// The cluster of the backup and those that it had replaced, as the names of backups have them.
+    #[serde(default)] // a node of version 0.1 has none
+    pub origins: Vec<String>,
     /// The checksum of the backup's manifest.
     pub backup: String,
     /// When that backup began, Unix milliseconds.

@@ -6,6 +6,7 @@ use std::net::{IpAddr, SocketAddr};
 
 use serde::{Deserialize, Serialize};
 
+use crate::backup::BackupsView;
 use crate::health::Health;
 use crate::ready::Ready;
 use crate::scrub::ScrubView;
@@ -78,6 +79,8 @@ pub struct Status {
     pub push: Option<PushView>,
     /// Traces, if this process sends them.
     pub traces: Option<TracesView>,
+    /// The backups. `None` without the storage role, and from a node of version 0.1.
+    pub backups: Option<BackupsView>,
     /// Results of scrubs.
     pub scrub: Option<ScrubView>,
     /// The search index, if this process has one.

@@ -1,7 +1,6 @@
 //! The blobs of a backup. They are in packs, which `throng_media::backup` describes.
 
 use std::collections::BTreeMap;
-use std::fs::File;
 use std::io::{self, BufRead, BufReader, Read};
 
 use crc32c::Crc32cWriter;
@@ -10,6 +9,8 @@ use throng_media::backup::Packed;
 use throng_ops::backup::Order;
 use throng_wire::frame::Blob;
 use throng_wire::{BlobId, ChannelId, Tenant};
+
+use super::part::Part;
 
 /// A pack ends at this size, because a transfer that fails is repeated as a whole.
 const PACK_KILOBYTES: u64 = 1_000_000;
@@ -35,8 +36,8 @@ pub(crate) fn orders(blobs: &[Blob]) -> impl Iterator<Item = Order> {
 }
 
 /// Returns the blobs of a pack, or why it is incomplete. Those with a wrong size count as lost.
-pub(crate) fn list(pack: &File) -> anyhow::Result<Blobs> {
-    let mut pack = BufReader::new(pack);
+pub(crate) fn list(pack: &Part) -> anyhow::Result<Blobs> {
+    let mut pack = BufReader::new(pack.reader());
     let mut blobs = Blobs::new();
     let mut last_thumbnail = None::<(Packed, u32)>;
     while let Some(packed) = Packed::read(&mut pack)? {
@@ -63,7 +64,7 @@ pub(crate) fn encode_list(blobs: &Blobs) -> Vec<u8> {
 }
 
 /// Adds the blobs of such a file to others.
-pub(crate) fn read_list(file: File, blobs: &mut Blobs) -> io::Result<()> {
+pub(crate) fn read_list(file: Part, blobs: &mut Blobs) -> io::Result<()> {
     let mut file = BufReader::new(file);
     let [mut tenant, mut crc] = [[0; 4]; 2];
     let [mut channel, mut id] = [[0; 16]; 2];

@@ -29,6 +29,10 @@ impl Bucket {
         self.wait(self.archive.upload(name, bytes))
     }
 
+    pub(crate) fn upload_file(&self, name: &str, file: &File) -> io::Result<()> {
+        self.wait(self.archive.upload_file(name, file))
+    }
+
     pub(crate) fn download(&self, name: &str, bytes_max: u64) -> io::Result<File> {
         let mut file = tempfile::tempfile()?;
         self.wait(self.archive.download(name, bytes_max, &file))?;

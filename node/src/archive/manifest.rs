@@ -5,10 +5,12 @@
 //!   shard-00000.0.blobs …  packs with the blobs that these rows name
 //!   shard-00000.names      the names of the blobs in these packs
 //!   accounts.jsonl         all tables of the database of accounts
-//!   MANIFEST.json          size and checksum of each file, and the encrypted keys; written last
+//!   keys.json              the keys that all processes share
+//!   MANIFEST.json          size and checksum of each file; written last
 //! ```
 //!
 //! An incremental backup has only the changes of the rows (`delta.rs`), and the blobs that no earlier backup of its chain has.
+//! With a secret, all files but the manifest are encrypted (`part.rs`), and the manifest is authenticated (`seal.rs`).
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -21,7 +23,8 @@ use serde::{Deserialize, Serialize};
 use throng_observability::calendar::timestamp;
 use throng_storage::{FORMAT_VERSION, FORMAT_VERSION_MIN};
 
-use super::seal::SealedKeys;
+use super::name;
+use super::seal::{Seal, SealedKeys};
 
 /// File name of the manifest.
 pub(crate) const MANIFEST: &str = "MANIFEST.json";
@@ -32,11 +35,15 @@ pub(crate) const INCOMPLETE: &str = "INCOMPLETE";
 /// File name of the accounts.
 pub(crate) const ACCOUNTS: &str = "accounts.jsonl";
 
+/// File name of the keys.
+pub(crate) const KEYS: &str = "keys.json";
+
 /// Maximum size of a manifest: 1.9 million shards and packs at 140 bytes each.
 pub(crate) const BYTES_MAX: u64 = 256 << 20;
 
 /// Description of a backup.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)] // the checksum would not cover them
 pub(crate) struct Manifest {
     /// The data format of the nodes. A program restores the backups of every format that it can convert.
     pub(crate) format: u32,
@@ -72,8 +79,17 @@ pub(crate) struct Manifest {
     pub(crate) lists: BTreeMap<u32, Checksum>,
     /// The file of the accounts, if the backup has them.
     pub(crate) accounts: Option<Checksum>,
-    /// The encrypted keys, unless they were left out.
+    /// The keys, in a backup of version 0.1.
     pub(crate) keys: Option<SealedKeys>,
+    /// The file of the keys, unless they were left out.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) key_file: Option<Checksum>,
+    /// See [`throng_ops::backup::BackupsView::replaced`].
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) replaced: Vec<String>,
+    /// `None` if the files are not encrypted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) seal: Option<Seal>,
 }
 
 /// A backup in a neighbouring folder.
@@ -95,6 +111,10 @@ pub(crate) struct Checksum {
 }
 
 impl Checksum {
+    pub(super) fn new(bytes: u64, sha: Context) -> Self {
+        Self { bytes, sha256: hex(sha.finish().as_ref()), is_from_node: false }
+    }
+
     /// Returns whether a file has this content, and returns to its beginning.
     pub(crate) fn matches(&self, file: &File) -> io::Result<bool> {
         Ok(Self::of(file)?.sha256 == self.sha256)
@@ -109,11 +129,7 @@ impl Checksum {
         loop {
             let read = file.read(&mut buffer)?;
             if read == 0 {
-                return file.rewind().map(|()| Self {
-                    bytes,
-                    sha256: hex(sha.finish().as_ref()),
-                    is_from_node: false,
-                });
+                return file.rewind().map(|()| Self::new(bytes, sha));
             }
             sha.update(&buffer[..read]);
             bytes += read as u64;
@@ -160,11 +176,22 @@ impl Manifest {
     /// Returns the files with their names, with or without those for blobs.
     pub(crate) fn files(&self, with_blobs: bool) -> impl Iterator<Item = (String, &Checksum)> {
         let accounts = self.accounts.iter().map(|part| (ACCOUNTS.to_owned(), part));
+        let keys = self.key_file.iter().map(|part| (KEYS.to_owned(), part));
         let packs = (0..self.shards).flat_map(|shard| self.packs_of(shard));
         let lists = self.lists.iter().map(|(shard, list)| (list_name(*shard), list));
         accounts
+            .chain(keys)
             .chain((0..).map(part_name).zip(&self.parts))
             .chain(packs.chain(lists).filter(move |_| with_blobs))
+    }
+
+    pub(crate) fn has_keys(&self) -> bool {
+        self.key_file.is_some() || self.keys.is_some()
+    }
+
+    /// Returns [`throng_ops::restore::Choices::origins`] for a restore of this backup.
+    pub(crate) fn origins(&self) -> Vec<String> {
+        self.replaced.iter().cloned().chain([name::history(&self.cluster, self.epoch)]).collect()
     }
 
     /// Names what the operator has left out.
@@ -173,7 +200,7 @@ impl Manifest {
             (self.is_current, "quorum"),
             (self.accounts.is_some(), "accounts"),
             (self.packs.is_some(), "files"),
-            (self.keys.is_some(), "keys"),
+            (self.has_keys(), "keys"),
         ];
         parts.into_iter().filter(|(has, _)| !has).map(|(_, part)| part)
     }
@@ -208,7 +235,8 @@ impl fmt::Display for Manifest {
                 if self.is_complete { "" } else { " (INCOMPLETE)" }
             )?;
         }
-        self.left_out().try_for_each(|part| write!(f, ", without {part}"))
+        self.left_out().try_for_each(|part| write!(f, ", without {part}"))?;
+        f.write_str(if self.seal.is_some() { ", encrypted" } else { ", not encrypted" })
     }
 }
 
@@ -260,6 +288,9 @@ mod tests {
             lists: BTreeMap::new(),
             accounts: None,
             keys: None,
+            key_file: None,
+            replaced: Vec::new(),
+            seal: None,
         }
     }
 
@@ -267,7 +298,9 @@ mod tests {
     fn a_manifest_round_trips_and_any_change_is_detected() {
         let read = |text: String| Manifest::read(text.as_bytes()).map_err(|error| error.to_string());
         assert_eq!(read(manifest().text()), Ok(manifest()));
-        for (from, to) in [("\"epoch\": 4", "\"epoch\": 3"), ("true", "false"), (": 77", ": 78")] {
+        for (from, to) in
+            [("\"epoch\": 4", "\"epoch\": 3"), ("true", "false"), (": 77", ": 78"), ("base", "basd")]
+        {
             assert!(read(manifest().text().replace(from, to)).is_err(), "{from} became {to}");
         }
         assert!(read(Manifest { shards: 2, ..manifest() }.text()).is_err_and(|e| e.contains("every shard")));

@@ -8,7 +8,7 @@ use throng_observability::calendar::timestamp;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Name {
     time: String,
-    /// The id of the cluster. That of a restored one is followed by a dot and its epoch.
+    /// See [`history`].
     pub(crate) history: String,
     pub(crate) is_full: bool,
 }
@@ -39,6 +39,11 @@ impl fmt::Display for Name {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}-{}-{}", self.time, self.history, if self.is_full { "full" } else { "incremental" })
     }
+}
+
+/// Returns a cluster as the names of its backups have it: its id, and for a restored one a dot and its epoch.
+pub(crate) fn history(cluster: &str, epoch: u64) -> String {
+    if epoch == 1 { cluster.to_owned() } else { format!("{cluster}.{epoch}") }
 }
 
 fn time(unix_ms: u64) -> String {

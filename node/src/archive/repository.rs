@@ -1,6 +1,6 @@
 //! A directory, or a prefix in S3, with one backup or with a folder for each.
 
-use std::fs::{self, File};
+use std::fs::{self, File, TryLockError};
 use std::io::{self, ErrorKind};
 use std::path::PathBuf;
 
@@ -68,6 +68,21 @@ impl Repository {
     /// Whether the store says for certain that a backup is not marked as incomplete.
     pub(crate) fn lacks_nothing(&self, name: &Name) -> bool {
         self.size(&format!("{name}/{INCOMPLETE}")).is_err_and(|error| error.kind() == ErrorKind::NotFound)
+    }
+
+    /// Keeps the series from deleting the backup in this directory until the file is closed. S3 and some network file systems
+    /// have no locks.
+    pub(super) fn mark_as_read(&self) -> Option<File> {
+        let Self::Folder(dir) = self else { return None };
+        File::open(dir.join(MANIFEST)).ok().filter(|file| file.try_lock_shared().is_ok())
+    }
+
+    /// Whether a command has called [`Repository::mark_as_read`] for a backup of this series.
+    pub(crate) fn is_being_read(&self, name: &Name) -> bool {
+        let Self::Folder(dir) = self else { return false };
+        // NFS gives this lock only to a writer.
+        let manifest = File::options().write(true).open(dir.join(format!("{name}/{MANIFEST}")));
+        manifest.is_ok_and(|file| matches!(file.try_lock(), Err(TryLockError::WouldBlock)))
     }
 
     /// The manifest goes first, so that what an interruption leaves is not taken for a backup.

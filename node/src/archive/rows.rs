@@ -1,8 +1,7 @@
 //! Reads the files of a shard in a chain of backups.
 
 use std::collections::{BTreeSet, VecDeque};
-use std::fs::File;
-use std::io::{Read, Seek};
+use std::io::Read;
 
 use anyhow::{Context, bail, ensure};
 use throng_router_core::AppliedRow;
@@ -15,6 +14,7 @@ use throng_wire::limits::{PEER_FRAME_MAX, PEER_ROWS_MAX};
 use throng_wire::peer::{PeerFrame, SnapshotMessage, SnapshotRow};
 
 use super::delta::{self, Item, Snapshot};
+use super::part::Part;
 
 /// Bytes read at a time.
 const READ_BYTES: u64 = 512 << 10;
@@ -25,7 +25,7 @@ const READ_BYTES: u64 = 512 << 10;
 /// # Errors
 /// The reason why the files are not a complete and intact snapshot of that shard, or the error of `write`.
 pub(crate) fn read<'a>(
-    files: impl IntoIterator<Item = &'a File>,
+    files: impl IntoIterator<Item = &'a Part>,
     (shard, shards): (u32, u32),
     mut write: impl FnMut(&WriteBatch) -> anyhow::Result<()>,
 ) -> anyhow::Result<(AppliedRow, BTreeSet<Blob>)> {
@@ -48,11 +48,10 @@ pub(crate) fn read<'a>(
 }
 
 /// Returns the snapshot from the file of a full backup and those of the incremental ones after it.
-pub(super) fn chain<'a>(files: impl IntoIterator<Item = &'a File>) -> anyhow::Result<Snapshot<'a>> {
+pub(super) fn chain<'a>(files: impl IntoIterator<Item = &'a Part>) -> anyhow::Result<Snapshot<'a>> {
     let mut snapshot = None;
-    for mut file in files {
-        file.rewind()?;
-        snapshot = Some(snapshot.map_or_else(|| full(file), |old| delta::apply(old, file)));
+    for file in files {
+        snapshot = Some(snapshot.map_or_else(|| full(file.reader()), |old| delta::apply(old, file.reader())));
     }
     snapshot.context("it has no rows")
 }

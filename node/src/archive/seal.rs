@@ -1,35 +1,99 @@
-//! Encryption of the keys in a backup.
+//! The keys of an encrypted backup, and the authentication of its manifest (decision 0076).
 //!
 //! ```text
-//!   secret (a file of the operator) ─ PBKDF2, random salt ─► wrapping key ─ AES-256-GCM ─► keys in the manifest
+//!   secret ─ PBKDF2, salt of the series ─► key of the series ─ HKDF ─┬─► check, which tells a wrong secret from a change
+//!                                                                    ├─► key of the manifests, for HMAC-SHA256
+//!                                                                    └─► key of a chain ─ HKDF ─► key of each file
 //! ```
-
-use std::fs;
-use std::num::NonZeroU32;
-use std::path::Path;
+//!
+//! A manifest has the checksums of its files and of the manifest before it, so its HMAC covers all that a restore reads. A node
+//! that writes to a bucket gets only the key of the chain.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use ring::aead::{AES_256_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
-use ring::pbkdf2;
+use ring::{hkdf, hmac};
 use serde::{Deserialize, Serialize};
+use throng_ops::backup::ChainKey;
 
+use super::manifest::Manifest;
+use super::secret::Secret;
 use crate::error::Failure;
 use crate::random::random_id;
 
 /// Rounds of PBKDF2-HMAC-SHA256, as recommended by OWASP (2023). They take half a second on one core.
 const ROUNDS: u32 = 600_000;
 
-/// Maximum number of rounds accepted from a manifest, so that a forged one cannot block the command for long.
-const ROUNDS_MAX: u32 = 100_000_000;
+/// The part of a manifest that leads from the secret to the keys. The texts are base64.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Seal {
+    salt: String,
+    rounds: u32,
+    check: String,
+    /// Random, and the same in a full backup and the incremental ones after it.
+    chain: String,
+    /// Of the manifest in which this field is empty.
+    hmac: String,
+}
 
-/// Minimum length of a secret, bytes. Shorter ones are too easy to guess.
-const SECRET_MIN: usize = 16;
+/// A seal with the key of its series.
+pub(crate) struct Sealer {
+    seal: Seal,
+    key: [u8; 32],
+}
 
-/// Maximum length of a secret, bytes. A larger file is probably not a secret.
-const SECRET_MAX: u64 = 64 << 10;
+impl Sealer {
+    /// Begins a chain, in the series of this backup if there is one.
+    pub(crate) fn begin(secret: &Secret, last: Option<&Seal>) -> Result<Self, Failure> {
+        let chain = STANDARD.encode(random_id()?);
+        if let Some(last) = last {
+            return Self::open(secret, &Seal { chain, ..last.clone() });
+        }
+        let salt = random_id()?;
+        let key = secret.keys(&salt, ROUNDS).next().expect("the rounds are in range");
+        let salt = STANDARD.encode(salt);
+        Ok(Self { seal: Seal { salt, rounds: ROUNDS, check: check(&key), chain, hmac: String::new() }, key })
+    }
 
-/// Encrypted keys, with the parameters for deriving the wrapping key from the secret.
+    /// Opens the chain of a backup, to read it or to continue it.
+    ///
+    /// # Errors
+    /// [`Failure::Runtime`] if the backup has another secret.
+    pub(crate) fn open(secret: &Secret, seal: &Seal) -> Result<Self, Failure> {
+        let salt = STANDARD.decode(&seal.salt).unwrap_or_default();
+        let key = secret.keys(&salt, seal.rounds).find(|key| check(key) == seal.check);
+        let key = key.ok_or_else(|| secret.mismatch())?;
+        Ok(Self { seal: Seal { hmac: String::new(), ..seal.clone() }, key })
+    }
+
+    pub(crate) fn chain_key(&self) -> ChainKey {
+        ChainKey(derive(&self.key, &[b"chain", self.seal.chain.as_bytes()]))
+    }
+
+    /// Seals a manifest, whose other fields must be final.
+    pub(crate) fn sign(&self, manifest: &mut Manifest) {
+        let hmac = STANDARD.encode(hmac::sign(&self.manifest_key(), self.signed(manifest).as_bytes()));
+        manifest.seal = Some(Seal { hmac, ..self.seal.clone() });
+    }
+
+    /// Whether a manifest with this seal is as [`Sealer::sign`] has left it.
+    pub(super) fn verifies(&self, manifest: &Manifest) -> bool {
+        let tag = manifest.seal.as_ref().and_then(|seal| STANDARD.decode(&seal.hmac).ok());
+        tag.is_some_and(|tag| {
+            hmac::verify(&self.manifest_key(), self.signed(manifest).as_bytes(), &tag).is_ok()
+        })
+    }
+
+    fn signed(&self, manifest: &Manifest) -> String {
+        Manifest { seal: Some(self.seal.clone()), ..manifest.clone() }.checksum()
+    }
+
+    fn manifest_key(&self) -> hmac::Key {
+        hmac::Key::new(hmac::HMAC_SHA256, &derive(&self.key, &[b"manifest"]))
+    }
+}
+
+/// The keys of a cluster in a manifest of version 0.1, which has encrypted nothing else.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct SealedKeys {
     salt: String,
@@ -37,95 +101,33 @@ pub(crate) struct SealedKeys {
     bytes: String,
 }
 
-/// Reads a secret from a file. Whitespace at the end is ignored, because editors add a line break.
-///
-/// # Errors
-/// [`Failure::Runtime`] if the file cannot be read, [`Failure::Config`] if its length is out of range.
-pub(crate) fn read_secret(path: &Path) -> Result<Vec<u8>, Failure> {
-    let failed = |e: std::io::Error| Failure::runtime(format!("cannot read {}", path.display()), e);
-    let is_short = fs::metadata(path).map_err(failed)?.len() <= SECRET_MAX;
-    let mut secret = if is_short { fs::read(path).map_err(failed)? } else { Vec::new() };
-    secret.truncate(secret.trim_ascii_end().len());
-    if secret.len() < SECRET_MIN {
-        return Err(Failure::Config(format!(
-            "{} must contain a secret of {SECRET_MIN} bytes to 64 KiB, for example from `openssl rand -base64 32`",
-            path.display()
-        )));
-    }
-    Ok(secret)
-}
-
 impl SealedKeys {
-    /// Encrypts the keys of a cluster.
-    ///
-    /// # Errors
-    /// [`Failure::Runtime`] if the system returns no random bytes.
-    pub(crate) fn new(keys: &[u8], secret: &[u8], cluster: &str) -> Result<Self, Failure> {
-        Self::with_rounds(keys, secret, cluster, ROUNDS)
-    }
-
-    fn with_rounds(keys: &[u8], secret: &[u8], cluster: &str, rounds: u32) -> Result<Self, Failure> {
-        let salt = random_id()?;
-        let mut bytes = keys.to_vec();
-        let cipher =
-            stretch(secret, &salt, rounds).and_then(|key| cipher(&key)).expect("the rounds are in range");
-        cipher
-            .seal_in_place_append_tag(nonce(), aad(cluster), &mut bytes)
-            .expect("the keys are far below 64 GB");
-        Ok(Self { salt: STANDARD.encode(salt), rounds, bytes: STANDARD.encode(bytes) })
-    }
-
-    /// Decrypts the keys. Returns `None` if the secret is wrong or the backup is damaged.
-    pub(crate) fn open(&self, secret: &[u8], cluster: &str) -> Option<Vec<u8>> {
-        let key = stretch(secret, &STANDARD.decode(&self.salt).ok()?, self.rounds)?;
-        let mut bytes = STANDARD.decode(&self.bytes).ok()?;
-        Some(cipher(&key)?.open_in_place(nonce(), aad(cluster), &mut bytes).ok()?.to_vec())
+    /// Decrypts the keys. The nonce is constant, because each of these backups has its own salt.
+    pub(super) fn open(&self, secret: &Secret, cluster: &str) -> Result<Vec<u8>, Failure> {
+        let salt = STANDARD.decode(&self.salt).unwrap_or_default();
+        let keys = secret.keys(&salt, self.rounds).find_map(|key| {
+            let mut bytes = STANDARD.decode(&self.bytes).ok()?;
+            let nonce = Nonce::assume_unique_for_key([0; 12]);
+            let aad = Aad::from(format!("throng token key of {cluster}"));
+            Some(cipher(&key).open_in_place(nonce, aad, &mut bytes).ok()?.to_vec())
+        });
+        keys.ok_or_else(|| secret.mismatch())
     }
 }
 
-fn stretch(secret: &[u8], salt: &[u8], rounds: u32) -> Option<[u8; 32]> {
-    let rounds = NonZeroU32::new(rounds).filter(|rounds| rounds.get() <= ROUNDS_MAX)?;
-    let mut key = [0; 32];
-    pbkdf2::derive(pbkdf2::PBKDF2_HMAC_SHA256, rounds, salt, secret, &mut key);
-    Some(key)
+/// Returns the key for one purpose, by HKDF-Expand (RFC 5869 §2.3).
+pub(super) fn derive(key: &[u8; 32], purpose: &[&[u8]]) -> [u8; 32] {
+    let mut derived = [0; 32];
+    let key = hkdf::Prk::new_less_safe(hkdf::HKDF_SHA256, key);
+    let expanded = key.expand(purpose, hkdf::HKDF_SHA256);
+    expanded.and_then(|bytes| bytes.fill(&mut derived)).expect("that is the length of SHA-256");
+    derived
 }
 
-fn cipher(key: &[u8]) -> Option<LessSafeKey> {
-    UnboundKey::new(&AES_256_GCM, key).ok().map(LessSafeKey::new)
+pub(super) fn cipher(key: &[u8; 32]) -> LessSafeKey {
+    LessSafeKey::new(UnboundKey::new(&AES_256_GCM, key).expect("the key has 256 bits"))
 }
 
-/// A constant nonce is safe: every backup has a random salt, so each key encrypts once.
-fn nonce() -> Nonce {
-    Nonce::assume_unique_for_key([0; 12])
-}
-
-fn aad(cluster: &str) -> Aad<String> {
-    Aad::from(format!("throng token key of {cluster}"))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_sealed_key_opens_only_with_its_secret_and_for_its_cluster() {
-        let secret = b"correct horse battery staple";
-        let sealed = SealedKeys::with_rounds(b"the token key", secret, "c1", 7).expect("randomness");
-        assert_eq!(sealed.open(secret, "c1").as_deref(), Some(&b"the token key"[..]));
-        assert_eq!(sealed.open(b"correct horse battery staples", "c1"), None);
-        assert_eq!(sealed.open(secret, "c2"), None);
-        for rounds in [0, 8, ROUNDS_MAX + 1, u32::MAX] {
-            assert_eq!(SealedKeys { rounds, ..sealed.clone() }.open(secret, "c1"), None, "{rounds} rounds");
-        }
-    }
-
-    #[test]
-    fn short_secrets_are_refused_and_a_final_line_break_is_ignored() {
-        let dir = tempfile::tempdir().expect("a directory");
-        let path = dir.path().join("secret");
-        fs::write(&path, "0123456789abcdef\n").expect("written");
-        assert_eq!(read_secret(&path).expect("long enough"), b"0123456789abcdef");
-        fs::write(&path, "0123456789abcde\n\n").expect("written");
-        assert!(read_secret(&path).is_err());
-    }
+fn check(key: &[u8; 32]) -> String {
+    STANDARD.encode(derive(key, &[b"check"]))
 }

@@ -10,6 +10,7 @@ use throng_ops::backup::{Contents, Order};
 use throng_wire::frame::Blob;
 
 use super::manifest::{Checksum, list_name, pack_name, part_name};
+use super::part::Part;
 use super::source::Source;
 use super::target::{CopyError, Target};
 use super::{blobs, delta, rows};
@@ -67,7 +68,7 @@ impl Copied {
 /// A shard, and what the backups before the new one have of it.
 pub(crate) struct Shard {
     number: u32,
-    old_rows: Vec<File>,
+    old_rows: Vec<Part>,
     old_blobs: BTreeSet<Blob>,
 }
 
@@ -134,7 +135,7 @@ impl Shard {
     ) -> Result<(Checksum, BTreeSet<Blob>), Failure> {
         let number = self.number;
         let check =
-            |file: &File| Ok(rows::read(self.old_rows.iter().chain([file]), (number, shards), |_| Ok(()))?.1);
+            |file: &Part| Ok(rows::read(self.old_rows.iter().chain([file]), (number, shards), |_| Ok(()))?.1);
         from.supply(&Order::Shard { number, is_current }, |answer| match &self.old_rows[..] {
             [] => to.copy(&part_name(number), answer, check),
             old => to.copy(&part_name(number), changes(old, answer).map_err(CopyError::Source)?, check),
@@ -143,7 +144,7 @@ impl Shard {
 }
 
 /// Returns a temporary file with the changes from the `old` rows of a shard to those that a node sends.
-fn changes(old: &[File], answer: impl Read) -> anyhow::Result<File> {
+fn changes(old: &[Part], answer: impl Read) -> anyhow::Result<File> {
     let mut file = tempfile::tempfile().map_err(|error| anyhow!("cannot write to TMPDIR: {error}"))?;
     delta::write(rows::chain(old)?, rows::full(answer), &file)?;
     file.rewind()?;

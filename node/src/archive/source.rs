@@ -1,17 +1,21 @@
 //! A finished backup with the earlier ones that it needs, for a restore or for the next incremental backup.
 
 use std::fs::File;
-use std::io::{self, ErrorKind};
+use std::io::{self, ErrorKind, Read};
 use std::rc::Rc;
 
 use throng_media::Location;
+use throng_ops::backup::ChainKey;
 use throng_runtime::outln;
 use throng_wire::frame::Blob;
 
 use super::blobs::{self, Blobs};
-use super::manifest::{self, Base, Checksum, MANIFEST, Manifest, list_name, part_name, stored_name};
+use super::manifest::{self, Base, Checksum, KEYS, MANIFEST, Manifest, list_name, part_name, stored_name};
 use super::name::Name;
+use super::part::Part;
 use super::repository::Repository;
+use super::seal::Sealer;
+use super::secret::Secret;
 use crate::error::Failure;
 
 /// Backups in one chain: a week of hourly ones fits. Each takes a descriptor while a shard is read.
@@ -20,6 +24,8 @@ pub(crate) const CHAIN_MAX: usize = 200;
 pub(crate) struct Source {
     /// A full backup, and the incremental ones after it. Invariant: all have the same number of shards.
     chain: Vec<Stored>,
+    /// See [`Repository::mark_as_read`].
+    _mark: Option<File>,
 }
 
 /// The files of one backup.
@@ -29,6 +35,8 @@ pub(crate) struct Stored {
     /// What precedes the names of its files in `repository`.
     prefix: String,
     pub(crate) manifest: Manifest,
+    /// Without it, the files of an encrypted backup can only be compared with their checksums.
+    key: Option<ChainKey>,
 }
 
 impl Source {
@@ -48,14 +56,17 @@ impl Source {
             return Self::at(location);
         };
         // The newest one may be that of a node which has started with an empty disk, or of a drill.
-        let others = names.iter().filter(|name| name.history != newest.history);
+        let manifest = |name: &Name| Self::manifest_at(&location.join(&name.to_string())).ok();
+        let replaced = manifest(newest).map(|it| it.replaced).unwrap_or_default();
+        let names = Vec::from_iter(names.iter().filter(|name| !replaced.contains(&name.history)));
+        let others = names.iter().copied().filter(|name| name.history != newest.history);
         if let Some(other) = repository.last_finished(others).map_err(failed)? {
             return Err(Failure::Runtime(format!(
                 "{location} has backups of several clusters or restores, such as {other} and {newest}; name the folder of \
                  one, which `throng backup list` helps to choose"
             )));
         }
-        let applied = |name: &Name| Self::manifest_at(&location.join(&name.to_string())).ok()?.applied;
+        let applied = |name: &Name| manifest(name)?.applied;
         if let Some(own) = applied(newest)
             && let Some(newer) = names.iter().rfind(|name| applied(name) > Some(own))
         {
@@ -71,8 +82,9 @@ impl Source {
     /// Opens exactly this backup.
     pub(crate) fn at(location: &Location) -> Result<Self, Failure> {
         let mut chain = vec![Stored::at(location)?];
+        let _mark = chain[0].repository.mark_as_read();
         if chain[0].manifest.base.is_none() {
-            return Ok(Self { chain });
+            return Ok(Self { chain, _mark });
         }
         let series = location.parent();
         let repository = Rc::new(Repository::new(&series)?);
@@ -88,7 +100,33 @@ impl Source {
             }
             chain.insert(0, base);
         }
-        Ok(Self { chain })
+        Ok(Self { chain, _mark })
+    }
+
+    /// Authenticates an encrypted backup with those before it, and makes them readable.
+    ///
+    /// # Errors
+    /// As [`Stored::unlock`].
+    pub(crate) fn unlock(&mut self, secret: &Secret) -> Result<(), Failure> {
+        self.chain.iter_mut().try_for_each(|stored| stored.unlock(secret))
+    }
+
+    /// Makes the chain readable for a node, which has no secret. The command has authenticated it.
+    pub(crate) fn with_key(mut self, key: Option<&ChainKey>) -> Self {
+        self.chain.iter_mut().for_each(|stored| stored.key = key.cloned());
+        self
+    }
+
+    /// Returns the keys of the cluster, if the backup has them.
+    pub(crate) fn keys(&self, secret: &Secret) -> Result<Option<Vec<u8>>, Failure> {
+        let stored = self.newest();
+        let Manifest { keys, key_file, cluster, .. } = &stored.manifest;
+        let Some(file) = key_file else {
+            return keys.as_ref().map(|keys| keys.open(secret, cluster)).transpose();
+        };
+        let mut keys = Vec::new();
+        stored.part(KEYS, file)?.read_to_end(&mut keys).map_err(|error| stored.failure(KEYS, error))?;
+        Ok(Some(keys))
     }
 
     /// Reads one manifest, without those that it needs.
@@ -144,11 +182,13 @@ impl Source {
         Ok(())
     }
 
-    /// Returns a blob that has other bytes than in the first of the older backups that has it.
+    /// Returns a blob that has other bytes than in the first of the older backups that has it. Those with another secret
+    /// do not count.
     pub(crate) fn changed_blob<'a>(
         &self,
         older: impl DoubleEndedIterator<Item = &'a Stored> + Clone,
     ) -> Result<Option<Blob>, Failure> {
+        let older = older.filter(|stored| stored.key.is_some() || stored.manifest.seal.is_none());
         for shard in 0..self.manifest().shards {
             let mut before = Blobs::new();
             older.clone().rev().try_for_each(|stored| stored.add_blobs(shard, &mut before))?;
@@ -166,15 +206,15 @@ impl Source {
     }
 
     /// Opens a file of the newest backup, after [`Source::check`].
-    pub(crate) fn file(&self, name: &str, checksum: &Checksum) -> Result<File, Failure> {
+    pub(crate) fn file(&self, name: &str, checksum: &Checksum) -> Result<Part, Failure> {
         self.newest().file(name, checksum)
     }
 
     /// Opens and checks the files with the rows of a shard.
-    pub(crate) fn rows(&self, shard: u32) -> Result<Vec<File>, Failure> {
+    pub(crate) fn rows(&self, shard: u32) -> Result<Vec<Part>, Failure> {
         self.chain
             .iter()
-            .map(|stored| stored.checked(&part_name(shard), &stored.manifest.parts[shard as usize]))
+            .map(|stored| stored.part(&part_name(shard), &stored.manifest.parts[shard as usize]))
             .collect()
     }
 
@@ -193,7 +233,7 @@ impl Source {
     }
 
     /// Opens the packs of a shard one after another, after [`Source::check`].
-    pub(crate) fn packs(&self, shard: u32) -> impl Iterator<Item = (Result<File, Failure>, String)> {
+    pub(crate) fn packs(&self, shard: u32) -> impl Iterator<Item = (Result<Part, Failure>, String)> {
         self.chain.iter().flat_map(move |stored| {
             stored.manifest.packs_of(shard).map(move |(name, pack)| (stored.file(&name, pack), name))
         })
@@ -237,13 +277,37 @@ impl Stored {
             repository: Rc::clone(repository),
             prefix: format!("{name}/"),
             manifest,
+            key: None,
         }))
+    }
+
+    /// Authenticates the manifest of an encrypted backup, and makes its files readable.
+    ///
+    /// # Errors
+    /// [`Failure::Runtime`] if the secret is wrong, or the manifest was changed.
+    pub(crate) fn unlock(&mut self, secret: &Secret) -> Result<(), Failure> {
+        let Some(seal) = &self.manifest.seal else { return Ok(()) };
+        let sealer = Sealer::open(secret, seal)?;
+        if !sealer.verifies(&self.manifest) {
+            return Err(self.failure(MANIFEST, "it is damaged: it was changed after the backup was made"));
+        }
+        self.key = Some(sealer.chain_key());
+        Ok(())
+    }
+
+    /// Checks that the backup was made with this secret, or with none.
+    pub(crate) fn check_secret(&self, secret: &Secret) -> Result<(), Failure> {
+        match &self.manifest {
+            Manifest { seal: Some(seal), .. } => Sealer::open(secret, seal).map(drop),
+            Manifest { keys: Some(keys), cluster, .. } => keys.open(secret, cluster).map(drop),
+            _ => Ok(()),
+        }
     }
 
     fn add_blobs(&self, shard: u32, to: &mut Blobs) -> Result<(), Failure> {
         let Some(list) = self.manifest.lists.get(&shard) else { return Ok(()) };
         let name = list_name(shard);
-        blobs::read_list(self.checked(&name, list)?, to).map_err(|error| self.failure(&name, error))
+        blobs::read_list(self.part(&name, list)?, to).map_err(|error| self.failure(&name, error))
     }
 
     fn at(location: &Location) -> Result<Self, Failure> {
@@ -256,14 +320,26 @@ impl Stored {
         let file = repository.open(&format!("{prefix}{MANIFEST}"), manifest::BYTES_MAX).map_err(missing)?;
         let manifest =
             Manifest::read(file).map_err(|why| Failure::runtime(format!("{location}/{MANIFEST}"), why))?;
-        Ok(Self { location, repository, prefix, manifest })
+        Ok(Self { location, repository, prefix, manifest, key: None })
     }
 
-    fn file(&self, name: &str, checksum: &Checksum) -> Result<File, Failure> {
+    /// Like [`Stored::part`], but relies on [`Source::check`] in a directory.
+    fn file(&self, name: &str, checksum: &Checksum) -> Result<Part, Failure> {
         match *self.repository {
-            Repository::Folder(_) => self.fetch(name, checksum),
-            Repository::Bucket(_) => self.checked(name, checksum),
+            Repository::Folder(_) => self.contents(name, self.fetch(name, checksum)?),
+            Repository::Bucket(_) => self.part(name, checksum),
         }
+    }
+
+    fn part(&self, name: &str, checksum: &Checksum) -> Result<Part, Failure> {
+        self.contents(name, self.checked(name, checksum)?)
+    }
+
+    fn contents(&self, name: &str, file: File) -> Result<Part, Failure> {
+        if self.manifest.seal.is_some() != self.key.is_some() {
+            return Err(self.failure(name, "the secret does not fit its encryption"));
+        }
+        Part::open(file.into(), name, self.key.as_ref()).map_err(|error| self.failure(name, error))
     }
 
     fn check_sizes(&self, needs_blobs: bool) -> Result<(), Failure> {

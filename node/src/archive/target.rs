@@ -2,15 +2,18 @@
 
 use std::collections::BTreeSet;
 use std::fs::{self, File};
-use std::io::{self, Read, Seek, Write};
+use std::io::{self, ErrorKind, Read, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
+use std::sync::Arc;
 
 use anyhow::anyhow;
 use throng_media::Location;
+use throng_ops::backup::ChainKey;
 use throng_storage::Space;
 
 use super::manifest::{Checksum, MANIFEST, Manifest, stored_name};
+use super::part::{Part, Writer};
 use super::repository::Repository;
 use crate::error::Failure;
 
@@ -49,11 +52,13 @@ pub(crate) struct Target {
     repository: Repository,
     names: BTreeSet<String>,
     is_node: bool,
+    /// Encrypts all files.
+    key: Option<ChainKey>,
 }
 
 impl Target {
     /// Creates the directory, or takes an empty place.
-    pub(crate) fn create(location: &Location) -> Result<Self, Failure> {
+    pub(crate) fn create(location: &Location, key: Option<ChainKey>) -> Result<Self, Failure> {
         let repository = Repository::new(location)?;
         let is_claimed = match &repository {
             Repository::Folder(dir) => claim(dir),
@@ -69,11 +74,12 @@ impl Target {
             repository,
             names: [UNFINISHED.to_owned()].into(),
             is_node: false,
+            key,
         })
     }
 
     /// Lets a node write to a backup that a command has begun in a bucket.
-    pub(crate) fn join(location: &Location) -> Result<Self, Failure> {
+    pub(crate) fn join(location: &Location, key: Option<ChainKey>) -> Result<Self, Failure> {
         let repository = Repository::new(location)?;
         if matches!(location, Location::Folder(_)) || repository.size(MANIFEST).is_ok() {
             return Err(Failure::Runtime(format!("{location} is not an unfinished backup in a bucket")));
@@ -81,7 +87,11 @@ impl Target {
         repository
             .size(UNFINISHED)
             .map_err(|error| Failure::runtime(format!("cannot read {location}"), error))?;
-        Ok(Self { location: location.clone(), repository, names: BTreeSet::new(), is_node: true })
+        Ok(Self { location: location.clone(), repository, names: BTreeSet::new(), is_node: true, key })
+    }
+
+    pub(crate) fn key(&self) -> Option<ChainKey> {
+        self.key.clone()
     }
 
     /// Leaves the files that a node has written so far to the command.
@@ -108,33 +118,34 @@ impl Target {
         &mut self,
         name: &str,
         mut source: impl Read,
-        check: impl FnOnce(&File) -> anyhow::Result<T>,
+        check: impl FnOnce(&Part) -> anyhow::Result<T>,
     ) -> Result<(Checksum, T), CopyError> {
-        let name = &stored_name(name, self.is_node);
-        self.names.insert(name.to_owned());
-        let failed = |error| CopyError::Final(self.cannot_write(name, error));
+        let stored = &stored_name(name, self.is_node);
+        self.names.insert(stored.to_owned());
+        let failed = |error| CopyError::Final(self.cannot_write(stored, error));
         let file = match &self.repository {
-            Repository::Folder(dir) => open(&dir.join(name)),
+            Repository::Folder(dir) => open(&dir.join(stored)),
             Repository::Bucket(_) => tempfile::tempfile(),
         };
-        let mut file = file.map_err(failed)?;
+        let file = Arc::new(file.map_err(failed)?);
+        let mut writer = Writer::new(&file, name, self.key.as_ref()).map_err(failed)?;
         let mut buffer = vec![0; 256 << 10];
         loop {
             match source.read(&mut buffer) {
                 Ok(0) => break,
                 Ok(read) => {
-                    self.check_space().and_then(|()| file.write_all(&buffer[..read])).map_err(failed)?
+                    self.check_space().and_then(|()| writer.write(&buffer[..read])).map_err(failed)?
                 }
                 Err(error) => return Err(CopyError::Source(error.into())),
             }
         }
-        file.rewind().map_err(failed)?;
-        let checked = check(&file).map_err(CopyError::Source)?;
-        let mut checksum = Checksum::of(&file).map_err(failed)?;
+        let mut checksum = writer.finish().map_err(failed)?;
         checksum.is_from_node = self.is_node;
+        let part = Part::open(Arc::clone(&file), name, self.key.as_ref()).map_err(failed)?;
+        let checked = check(&part).map_err(CopyError::Source)?;
         match &self.repository {
             Repository::Folder(_) => file.sync_all().map_err(failed)?,
-            Repository::Bucket(bucket) => bucket.upload(name, &file).map_err(failed)?,
+            Repository::Bucket(bucket) => bucket.upload_file(stored, &file).map_err(failed)?,
         }
         Ok((checksum, checked))
     }
@@ -153,15 +164,15 @@ impl Target {
                 let mut file = open(&dir.join(UNFINISHED))?;
                 file.write_all(text.as_bytes())?;
                 file.sync_all()?;
-                File::open(dir)?.sync_all()?;
+                sync_directory(&File::open(dir)?)?;
                 fs::rename(dir.join(UNFINISHED), dir.join(MANIFEST))?;
                 // Older backups may be deleted next. The directory above may be unreadable, but not that of a series.
-                File::open(dir.join("..")).map_or(Ok(()), |parent| parent.sync_all())?;
-                File::open(dir)?.sync_all()
+                File::open(dir.join("..")).map_or(Ok(()), |parent| sync_directory(&parent))?;
+                sync_directory(&File::open(dir)?)
             }
             Repository::Bucket(bucket) => {
                 bucket.upload(MANIFEST, text.as_bytes())?;
-                if bucket.size(UNFINISHED).is_err_and(|error| error.kind() == io::ErrorKind::NotFound) {
+                if bucket.size(UNFINISHED).is_err_and(|error| error.kind() == ErrorKind::NotFound) {
                     bucket.delete(MANIFEST)?;
                     return Err(io::Error::other(
                         "the backup was deleted meanwhile; run only one command for each series",
@@ -214,7 +225,27 @@ fn claim(dir: &Path) -> io::Result<bool> {
     File::options().write(true).create_new(true).mode(0o600).open(dir.join(UNFINISHED)).map(|_| true)
 }
 
+/// Some network and FUSE file systems cannot do that, and say so. They would otherwise take no backup at all.
+fn sync_directory(dir: &File) -> io::Result<()> {
+    match dir.sync_all() {
+        Err(error) if matches!(error.kind(), ErrorKind::InvalidInput | ErrorKind::Unsupported) => Ok(()),
+        synced => synced,
+    }
+}
+
 /// Creates or empties a file that only the owner can read.
 fn open(path: &Path) -> io::Result<File> {
     File::options().read(true).write(true).create(true).truncate(true).mode(0o600).open(path)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_file_system_that_cannot_sync_directories_is_accepted() {
+        let dir = File::open("/proc").expect("mounted");
+        assert!(dir.sync_all().is_err());
+        sync_directory(&dir).expect("accepted");
+    }
 }

@@ -8,6 +8,7 @@ use throng_runtime::outln;
 
 use super::restore;
 use super::series::DAMAGE_ADVICE;
+use super::unlock::unlock;
 use crate::archive::manifest::{MANIFEST, Manifest, part_name};
 use crate::archive::repository::Repository;
 use crate::archive::source::Source;
@@ -49,12 +50,19 @@ pub(super) fn list(from: &Location) -> Result<(), Failure> {
 /// # Errors
 /// [`Failure`] with the first part that is damaged or missing.
 pub(super) fn check(from: &Location, secret: Option<&Path>) -> Result<(), Failure> {
-    let source = Source::open(from)?;
+    let mut source = Source::open(from)?;
+    let damaged = |why| Failure::Runtime(format!("{why}; {DAMAGE_ADVICE}"));
+    outln!("checking {}", source.manifest());
+    if secret.is_none() && source.manifest().seal.is_some() {
+        source.check_contents(true).map_err(damaged)?;
+        source.check_complete(0)?;
+        outln!("all parts are intact by their checksums; --secret also authenticates and decrypts them");
+        return Ok(());
+    }
+    let args = TokenKeyArgs { secret: secret.map(Into::into), without_token_key: secret.is_none() };
+    let keys = unlock(&mut source, &args)?;
     let manifest = source.manifest();
-    outln!("checking {manifest}");
-    source.check(true).map_err(|why| Failure::Runtime(format!("{why}; {DAMAGE_ADVICE}")))?;
-    let keys =
-        restore::keys(manifest, &TokenKeyArgs { secret: secret.map(Into::into), without_token_key: true })?;
+    source.check(true).map_err(damaged)?;
     let accounts = restore::open_accounts(&source)?.map_or(0, |(_, count)| count);
     let mut files = 0;
     for shard in 0..manifest.shards {
@@ -69,7 +77,7 @@ pub(super) fn check(from: &Location, secret: Option<&Path>) -> Result<(), Failur
     outln!("{} shards, {accounts} accounts and {files} files are intact", manifest.shards);
     match keys {
         Some(_) => outln!("the secret decrypts the keys"),
-        None if manifest.keys.is_some() => outln!("the keys were not checked: that needs --secret"),
+        None if manifest.has_keys() => outln!("the keys were not checked: that needs --secret"),
         None => {}
     }
     Ok(())

@@ -17,9 +17,9 @@ mod nodes;
 pub(crate) mod restore;
 mod series;
 mod shares;
+mod unlock;
 
 use std::collections::BTreeMap;
-use std::fs::File;
 use std::io::{BufReader, Read};
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
@@ -27,14 +27,16 @@ use std::time::{Duration, Instant};
 use anyhow::anyhow;
 use throng_database::transfer::Page;
 use throng_media::Location;
-use throng_ops::backup::{Contents, Order, Share, Summary};
+use throng_ops::backup::{Contents, Made, Order, Share, Summary};
 use throng_ops::members::POLL_EVERY;
 use throng_runtime::outln;
 
 use self::nodes::Nodes;
-use crate::archive::manifest::{ACCOUNTS, Base, INCOMPLETE, Manifest};
+use crate::archive::manifest::{ACCOUNTS, Base, INCOMPLETE, KEYS, Manifest};
 use crate::archive::name::Name;
-use crate::archive::seal::{SealedKeys, read_secret};
+use crate::archive::part::Part;
+use crate::archive::seal::Sealer;
+use crate::archive::secret::Secret;
 use crate::archive::shard::{Copied, LOST_NAMES_MAX, Shard, Supplier};
 use crate::archive::source::Source;
 use crate::archive::target::{CopyError, Target};
@@ -64,18 +66,18 @@ pub(crate) fn run(args: &BackupArgs) -> Result<(), Failure> {
 fn back_up(args: &BackupArgs) -> Result<(), Failure> {
     if args.token_key.secret.is_none() && !args.token_key.without_token_key {
         return Err(Failure::Config(
-            "use --secret FILE to include the keys, encrypted, or --without-token-key to leave them out; without \
-             them, every client needs a new token after a restore"
+            "use --secret FILE to encrypt the backup and include the keys, or --without-token-key for a backup in plain \
+             text; without the keys, every client needs a new token after a restore"
                 .into(),
         ));
     }
-    args.token_key.secret.as_deref().map(read_secret).transpose()?; // a schedule may wait for hours before it needs it
+    let secret = args.token_key.secret.as_deref().map(Secret::read).transpose()?;
     if args.nodes.operator.data_dir.is_some() {
-        crate::operate::nodes::nodes(&args.nodes)?; // the same for the operator's token
+        crate::operate::nodes::nodes(&args.nodes)?; // a schedule may wait for hours before it needs the token
     }
     match args.series.keep {
-        Some(keep) => series::run(args, keep),
-        None => Ok(write(args, connect(args)?, args.out(), None, None)?),
+        Some(keep) => series::run(args, secret.as_ref(), keep),
+        None => Ok(write(args, secret.as_ref(), connect(args)?, args.out(), None, None)?),
     }
 }
 
@@ -108,26 +110,25 @@ impl From<Error> for Failure {
 /// Writes a full backup, or the changes since `base`. `last` is the last backup of its series.
 fn write(
     args: &BackupArgs,
+    secret: Option<&Secret>,
     (nodes, operator): (Nodes, Operator),
     out: &Location,
     base: Option<(&Name, &Source)>,
     last: Option<&Manifest>,
 ) -> Result<(), Error> {
     let created_ms = nodes.clock.trusted_ms;
-    let secret = args.token_key.secret.as_deref().map(read_secret).transpose()?;
-    let mut target = Target::create(out)?;
-    let chain = base.map(|(_, chain)| chain);
+    let chain = base.map(|(_, chain)| chain.manifest());
+    let sealer = secret.map(|secret| match chain.and_then(|base| base.seal.as_ref()) {
+        Some(seal) => Sealer::open(secret, seal),
+        None => Sealer::begin(secret, last.and_then(|last| last.seal.as_ref())),
+    });
+    let sealer = sealer.transpose()?;
+    let mut target = Target::create(out, sealer.as_ref().map(Sealer::chain_key))?;
     let mut backup = Backup { args, operator, nodes, has_store: false };
     let summary = backup.summary()?;
-    if summary.format > throng_storage::FORMAT_VERSION {
-        return Err(Failure::Runtime(
-            "the nodes run a newer version than this command; upgrade it too".into(),
-        )
-        .into());
-    }
     backup.has_store = summary.has_store;
     let layout = (summary.format, summary.shards, summary.epoch);
-    if chain.map(Source::manifest).is_some_and(|old| (old.format, old.shards, old.epoch) != layout) {
+    if chain.is_some_and(|old| (old.format, old.shards, old.epoch) != layout) {
         return Err(Error::Base(Failure::Runtime("the cluster has another data format or history".into())));
     }
     let open_ledger = || ledger::open(&backup.operator, backup.nodes.first(), out, args.through_command);
@@ -136,11 +137,7 @@ fn write(
     let applied = backup.check_progress(summary.shards, last)?;
     let copied = all.iter().map(|it| it.blobs).sum::<usize>();
     let missing = all.iter().map(|it| it.lost_blobs).sum::<usize>();
-    for folder in
-        all.iter().filter(|it| it.lost_blobs > 0).flat_map(|it| &it.lost_folders).take(LOST_NAMES_MAX)
-    {
-        outln!("lost or incomplete in the store: {folder}");
-    }
+    report_lost(&all);
     let packs = all.iter().filter(|it| !it.packs.is_empty()).map(|it| (it.shard, it.packs.clone())).collect();
     let lists = all.iter().filter_map(|it| Some((it.shard, it.list.clone()?))).collect();
     let parts = all.into_iter().map(|it| it.part).collect();
@@ -148,14 +145,14 @@ fn write(
     let accounts = || backup.supply(&Order::Accounts, |answer| target.copy(ACCOUNTS, answer, count_accounts));
     let (accounts, count) = has_accounts.then(accounts).transpose()?.unzip();
     let cluster = backup.nodes.cluster().to_owned();
-    let keys = secret.map(|secret| SealedKeys::new(&backup.fetch_small(&Order::Keys)?, &secret, &cluster));
+    let has_keys = sealer.is_some() && !args.token_key.without_token_key;
+    let key_file = has_keys.then(|| target.write(KEYS, &backup.fetch_small(&Order::Keys)?)).transpose()?;
     let Summary { format, shards, epoch, .. } = summary;
-    let keys = keys.transpose()?;
     let is_current = !args.without_quorum;
     let packs = (!args.without_files).then_some(packs);
     let base =
         base.map(|(name, chain)| Base { folder: name.to_string(), sha256: chain.manifest().checksum() });
-    let manifest = Manifest {
+    let mut manifest = Manifest {
         format,
         cluster,
         shards,
@@ -172,8 +169,14 @@ fn write(
         packs,
         lists,
         accounts,
-        keys,
+        keys: None,
+        key_file,
+        replaced: backup.nodes.replaced(last),
+        seal: None,
     };
+    if let Some(sealer) = sealer {
+        sealer.sign(&mut manifest);
+    }
     if !manifest.is_complete || !is_current {
         target.write(INCOMPLETE, &[])?;
     }
@@ -186,6 +189,9 @@ fn write(
             backup.nodes.first(),
             copied + missing
         ))));
+    }
+    if is_current {
+        backup.announce(out, created_ms);
     }
     Ok(())
 }
@@ -203,6 +209,11 @@ impl Backup<'_> {
         let ops = self.nodes.first();
         let summary = self.fetch_small(&Order::Summary)?;
         let summary: Summary = serde_json::from_slice(&summary).map_err(|e| Failure::runtime(ops, e))?;
+        if summary.format > throng_storage::FORMAT_VERSION {
+            return Err(Failure::Runtime(
+                "the nodes run a newer version than this command; upgrade it too".into(),
+            ));
+        }
         if summary.has_accounts.is_none() && !self.args.without_accounts {
             return Err(Failure::Config(format!(
                 "the node at {ops} has no gateway role and no accounts.database, so it cannot read the accounts of \
@@ -231,6 +242,7 @@ impl Backup<'_> {
             written = shares::write(
                 self,
                 &Share { location: out.with_endpoint().to_string(), base, contents, shards: Vec::new() },
+                target.key().as_ref(),
             );
             written.retain(|_, copied| shares::accept(copied, target));
         }
@@ -259,6 +271,16 @@ impl Backup<'_> {
             ));
         }
         Ok(applied)
+    }
+
+    /// Tells the nodes of a complete backup. One that misses this learns of the next, and the others know.
+    fn announce(&self, out: &Location, began_ms: u64) {
+        let folder = match out {
+            Location::Folder(dir) => dir.canonicalize().ok().map(|dir| dir.display().to_string()),
+            Location::Bucket(_) => None,
+        };
+        let order = Order::Made(Made { began_ms, folder });
+        self.nodes.answering().for_each(|ops| drop(self.ask(ops, &order)));
     }
 
     /// Returns the node that should carry out an order.
@@ -326,8 +348,8 @@ impl Supplier for Backup<'_> {
     }
 }
 
-fn count_accounts(file: &File) -> anyhow::Result<u64> {
-    let mut file = BufReader::new(file);
+fn count_accounts(file: &Part) -> anyhow::Result<u64> {
+    let mut file = BufReader::new(file.reader());
     let mut count = 0;
     while let Some(page) = Page::read(&mut file)? {
         count += page.accounts();
@@ -339,6 +361,13 @@ fn incomplete(part: &str, failure: Failure) -> Failure {
     match failure {
         Failure::Runtime(reason) => Failure::Runtime(format!("no backup was made: {part}: {reason}")),
         other => other,
+    }
+}
+
+fn report_lost(all: &[Copied]) {
+    let folders = all.iter().filter(|it| it.lost_blobs > 0).flat_map(|it| &it.lost_folders);
+    for folder in folders.take(LOST_NAMES_MAX) {
+        outln!("lost or incomplete in the store: {folder}");
     }
 }
 
@@ -365,8 +394,12 @@ fn report(
         0 => outln!("{files} files included"),
         _ => outln!("{files} files included; {missing} others are missing from the store, or truncated"),
     }
-    match manifest.keys {
-        Some(_) => outln!("keys included, encrypted: a restore needs the same secret"),
-        None => outln!("keys not included: keep a copy of the nodes' keys directory"),
+    match manifest.has_keys() {
+        true => outln!("keys included, encrypted: a restore needs the same secret"),
+        false => outln!("keys not included: keep a copy of the nodes' keys directory"),
+    }
+    match manifest.seal {
+        Some(_) => outln!("all parts are encrypted"),
+        None => outln!("nothing is encrypted: that needs --secret"),
     }
 }

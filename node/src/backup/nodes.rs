@@ -8,6 +8,8 @@ use throng_ops::client;
 use throng_ops::members::NodeView;
 use throng_ops::status::{ClockView, RouterView, Status};
 
+use crate::archive::manifest::Manifest;
+use crate::archive::name;
 use crate::error::Failure;
 
 /// The nodes of a cluster, as they were when they were last asked.
@@ -29,6 +31,7 @@ struct Answer {
     node: u64,
     router: RouterView,
     database_id: Option<String>,
+    replaced: Vec<String>,
 }
 
 impl Nodes {
@@ -65,7 +68,18 @@ impl Nodes {
 
     /// Returns the cluster as the names of its backups have it.
     pub(super) fn history(&self) -> String {
-        if self.epoch == 1 { self.cluster.clone() } else { format!("{}.{}", self.cluster, self.epoch) }
+        name::history(&self.cluster, self.epoch)
+    }
+
+    /// Returns the addresses of the nodes that have answered.
+    pub(super) fn answering(&self) -> impl Iterator<Item = SocketAddr> {
+        self.answers.iter().map(|answer| answer.ops)
+    }
+
+    /// Returns the clusters that this one has replaced. Its last backup remembers them when the node that knew has left.
+    pub(super) fn replaced(&self, last: Option<&Manifest>) -> Vec<String> {
+        let known = self.answers.iter().map(|answer| &answer.replaced).chain(last.map(|last| &last.replaced));
+        BTreeSet::from_iter(known.flatten()).into_iter().cloned().collect()
     }
 
     /// Asks all nodes again. Nodes of other clusters are ignored, because they must not receive the operator token.
@@ -77,10 +91,11 @@ impl Nodes {
         let registered = members.iter().filter_map(NodeView::ops_address);
         let addresses: BTreeSet<_> = self.given.iter().copied().chain(registered).collect();
         let ask = |ops| match client::status(ops) {
-            Ok(Status { ready, cluster, epoch, router: Some(router), database_id, .. })
+            Ok(Status { ready, cluster, epoch, router: Some(router), database_id, backups, .. })
                 if cluster == self.cluster && epoch == self.epoch =>
             {
-                Some(Answer { ops, node: ready.node, router, database_id })
+                let replaced = backups.map(|view| view.replaced).unwrap_or_default();
+                Some(Answer { ops, node: ready.node, router, database_id, replaced })
             }
             _ => None,
         };

@@ -5,7 +5,7 @@ use std::io::BufReader;
 use std::net::SocketAddr;
 
 use anyhow::{Context, bail};
-use throng_ops::backup::{Order, Share};
+use throng_ops::backup::{ChainKey, Order, Share};
 use throng_runtime::errln;
 
 use super::Backup;
@@ -13,7 +13,7 @@ use crate::archive::shard::{Copied, Report};
 use crate::archive::target::Target;
 
 /// Gives each node a copy of `empty` with its shards, and returns those that were written.
-pub(super) fn write(backup: &Backup<'_>, empty: &Share) -> BTreeMap<u32, Copied> {
+pub(super) fn write(backup: &Backup<'_>, empty: &Share, key: Option<&ChainKey>) -> BTreeMap<u32, Copied> {
     let mut shares = BTreeMap::new();
     for number in 0..empty.contents.shards {
         if let Ok(ops) = backup.node_for(&Order::Shard { number, is_current: empty.contents.is_current }) {
@@ -22,7 +22,7 @@ pub(super) fn write(backup: &Backup<'_>, empty: &Share) -> BTreeMap<u32, Copied>
     }
     let of_node = |ops, share: Share| {
         let mut written = Vec::new();
-        if let Err(reason) = follow(backup, ops, &share, &mut written) {
+        if let Err(reason) = follow(backup, ops, &share, key, &mut written) {
             let rest = share.shards.len() - written.len();
             errln!("this command copies {rest} shards that the node at {ops} has not written: {reason}");
         }
@@ -39,9 +39,14 @@ fn follow(
     backup: &Backup<'_>,
     ops: SocketAddr,
     share: &Share,
+    key: Option<&ChainKey>,
     written: &mut Vec<Copied>,
 ) -> anyhow::Result<()> {
-    let answer = BufReader::new(backup.ask(ops, &Order::Share(share.clone()))?);
+    let order = match key {
+        Some(key) => Order::EncryptedShare(share.clone(), key.clone()),
+        None => Order::Share(share.clone()),
+    };
+    let answer = BufReader::new(backup.ask(ops, &order)?);
     let mut reports = serde_json::Deserializer::from_reader(answer).into_iter::<Report>();
     for shard in &share.shards {
         match reports.next().context("it has stopped")?? {

@@ -66,20 +66,20 @@ pub(crate) enum BackupCommand {
         /// Directory of the backup, or `s3://BUCKET/PREFIX`. That of a series stands for its newest backup.
         #[arg(value_name = "DIR")]
         from: throng_media::Location,
-        /// Also check that the secret in this file decrypts the keys.
+        /// File with the secret of the backup. Without it, an encrypted backup is only compared with its checksums.
         #[arg(long, value_name = "FILE")]
         secret: Option<PathBuf>,
     },
 }
 
-/// Whether a backup includes the key that signs tokens. There is no default: without the key, every client needs a new
-/// token after a restore; with it, the operator must supply a secret that protects it.
+/// Whether a backup is encrypted, and includes the key that signs tokens. There is no default: without the key, every
+/// client needs a new token after a restore; with it, the operator must supply a secret.
 #[derive(Clone, Debug, Args)]
 pub(crate) struct TokenKeyArgs {
-    /// File with the secret that encrypts the keys in the backup: a passphrase or random bytes.
-    #[arg(long, value_name = "FILE", conflicts_with = "without_token_key")]
+    /// File with the secret that encrypts the backup: a passphrase or random bytes.
+    #[arg(long, value_name = "FILE")]
     pub(crate) secret: Option<PathBuf>,
-    /// Back up or restore without the token key and the other keys.
+    /// Back up or restore without the token key and the other keys. Only --secret encrypts a backup.
     #[arg(long)]
     pub(crate) without_token_key: bool,
 }

@@ -112,7 +112,8 @@ pub(crate) enum Command {
     Restore(RestoreArgs),
     /// Let retention delete again after a restore. Check the legal holds and the rules first.
     ConfirmRestore(NodesArgs),
-    /// Hand the store of files over to this cluster. Its previous owner can then only read it. Never do this in a drill.
+    /// Hand the store of files over to this cluster. Its previous owner can then only read it, and `backup --keep` also
+    /// deletes old backups of the cluster that this one was restored from. Never do this in a drill.
     AdoptFiles(ClusterOpsArgs),
     /// Move the accounts of a stopped node from its embedded database to PostgreSQL.
     MoveAccounts(MoveAccountsArgs),

@@ -28,6 +28,7 @@ use throng_wire::{ClusterId, Epoch, History, NodeId};
 use tokio::runtime::Runtime;
 
 pub(crate) use self::log::first_row;
+use crate::backup_record::BackupRecord;
 use crate::settings::media::{MEDIA_RECORD, store_options};
 use crate::stored_clock::Stored;
 use crate::unconfirmed::UNCONFIRMED;
@@ -250,6 +251,7 @@ impl Staging {
         log::begin(storage, &plan)?;
         Stored::off_since(plan.choices.backup_ms.min(unix_millis())).write(&self.dir)?;
         write_private(&self.dir.join(UNCONFIRMED), &[])?;
+        BackupRecord::restore(&self.dir, plan.choices.origins.clone())?;
         if plan.choices.accounts != Accounts::None {
             Claim::remember(&self.dir, &Owner { history: history(&plan), id: String::new() })?;
         }

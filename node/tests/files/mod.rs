@@ -1,6 +1,7 @@
 //! Files on real nodes: uploads, downloads, rights and collection.
 
 mod backup;
+mod encrypted;
 mod groups;
 mod leaks;
 mod photos;

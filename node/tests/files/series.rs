@@ -15,7 +15,7 @@ use crate::push::send;
 use crate::rig::{self, Node, Said};
 use crate::{assert_refused, path};
 
-fn entries(dir: &Path) -> Vec<PathBuf> {
+pub(super) fn entries(dir: &Path) -> Vec<PathBuf> {
     let mut found: Vec<_> =
         fs::read_dir(dir).into_iter().flatten().flatten().map(|entry| entry.path()).collect();
     found.retain(|entry| !entry.ends_with(".lock") && !path(entry).contains("/ledger-"));
@@ -24,7 +24,7 @@ fn entries(dir: &Path) -> Vec<PathBuf> {
 }
 
 /// Everything that is stored in a folder and below it.
-fn content(at: &Path) -> String {
+pub(super) fn content(at: &Path) -> String {
     match at.is_dir() {
         true => entries(at).iter().map(|entry| content(entry)).collect(),
         false => String::from_utf8_lossy(&fs::read(at).expect("readable")).into_owned(),
@@ -38,20 +38,20 @@ fn try_restore(from: &Path, dir: &Path) -> Said {
 }
 
 impl Chat {
-    fn series(&self) -> PathBuf {
+    pub(super) fn series(&self) -> PathBuf {
         self.dir.path().join("series")
     }
 
     /// Adds a backup, which must be of this kind. Returns its folder.
     #[track_caller]
-    fn back_up(&self, flags: &[&str], kind: &str) -> PathBuf {
+    pub(super) fn back_up(&self, flags: &[&str], kind: &str) -> PathBuf {
         let said = self.operate(&[&["backup", path(&self.series()), "--without-token-key"], flags].concat());
         let made = said.stdout.lines().find_map(|line| line.split_once("history epoch 1: "));
         let made = made.filter(|(_, folder)| said.code == Some(0) && folder.ends_with(kind));
         made.unwrap_or_else(|| panic!("{}{}", said.stdout, said.stderr)).1.into()
     }
 
-    fn restored(&self, from: &Path) -> Self {
+    pub(super) fn restored(&self, from: &Path) -> Self {
         let dir = tempfile::tempdir().expect("a directory");
         let said = try_restore(from, dir.path());
         assert_eq!(said.code, Some(0), "{}", said.stderr);
@@ -61,7 +61,7 @@ impl Chat {
     }
 
     /// Sends a word as a text and as a file. Returns the paths of both messages.
-    fn say(&mut self, word: &str) -> [String; 2] {
+    pub(super) fn say(&mut self, word: &str) -> [String; 2] {
         let seq = send(&mut self.alice, &self.channel, &format!("text-{word}"));
         let file = self.upload("", format!("file-{word}").as_bytes()).json(201);
         [format!("{}/messages/{seq}", self.channel), self.send(&file)]
@@ -71,7 +71,7 @@ impl Chat {
         messages.iter().for_each(|message| assert_eq!(self.alice.ask("DELETE", message, None).0, 200));
     }
 
-    fn events(&mut self) -> String {
+    pub(super) fn events(&mut self) -> String {
         self.bob.get(&format!("{}/events?limit=100", self.channel))["events"].to_string()
     }
 }

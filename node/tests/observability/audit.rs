@@ -45,6 +45,9 @@ fn actions_are_recorded_in_order_and_without_secrets() {
         entries.iter().map(|it| json!([it["action"], it["outcome"], it["parameters"]])).collect();
     let shard = |number| json!({ "shard": { "number": number, "is_current": true } });
     let leave = json!({ "leave": { "node": 9 } });
+    let manifest: Value = serde_json::from_str(&read(&backup.join("MANIFEST.json"))).expect("JSON");
+    let folder = backup.canonicalize().expect("there");
+    let made = json!({ "made": { "began_ms": manifest["manifest"]["created_ms"], "folder": folder } });
     let expected = json!([
         ["start", "done", { "version": env!("CARGO_PKG_VERSION") }],
         ["POST /backup", "started", "summary"],
@@ -55,6 +58,8 @@ fn actions_are_recorded_in_order_and_without_secrets() {
         ["POST /backup", "done", shard(1)],
         ["POST /backup", "started", "keys"],
         ["POST /backup", "done", "keys"],
+        ["POST /backup", "started", made],
+        ["POST /backup", "done", made],
         ["POST /backup", "started", null],
         ["POST /backup", "failed", null],
         ["POST /cluster", "started", leave],
@@ -66,7 +71,7 @@ fn actions_are_recorded_in_order_and_without_secrets() {
     assert_eq!(json!(seen), expected);
     assert_eq!((&entries[1]["request"], &entries[2]["request"]), (&json!(1), &json!(1)));
     assert!(entries[1]["from"].as_str().is_some_and(|from| from.starts_with("127.0.0.1:")), "{}", entries[1]);
-    assert!(entries[12]["status"] == 409 && entries[12]["detail"].is_string(), "{}", entries[12]);
+    assert!(entries[14]["status"] == 409 && entries[14]["detail"].is_string(), "{}", entries[14]);
     let file = dir.join("data/audit.log");
     assert!(![secret, &token, "token.pk8"].iter().any(|word| read(&file).contains(word)));
     assert_eq!(fs::metadata(&file).expect("there").permissions().mode() & 0o777, 0o600);

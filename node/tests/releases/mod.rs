@@ -197,6 +197,30 @@ fn the_backup_of_every_release_is_restored() {
 }
 
 #[test]
+fn the_series_of_every_release_goes_on_encrypted_and_only_with_its_secret() {
+    for release in releases() {
+        let unpacked = Unpacked::new(&release);
+        let [data, series, secret, other, scratch] =
+            ["stopped", "backups", "secret", "other", "scratch"].map(|name| unpacked.dir.path().join(name));
+        let node = Node::spawn(unpacked.clock.install(rig::serve(&data)), &data, &scratch);
+        let back_up =
+            |secret| node.operate(&["backup", path(&series), "--keep=30d", "--secret", path(secret)]);
+        file::write(&other, "the secret of another series").expect("written");
+        assert_refused(&back_up(&other), 2, &["is not the secret"]);
+        for _ in 0..2 {
+            let said = back_up(&secret);
+            assert!(
+                said.code == Some(0) && said.stdout.contains("all parts are encrypted"),
+                "{}",
+                said.stderr
+            );
+        }
+        let checked = unpacked.run(&["backup", "check", "backups", "--secret=secret"]);
+        assert!(checked.contains("-incremental\n") && checked.contains(", encrypted"), "{checked}");
+    }
+}
+
+#[test]
 fn the_version_and_the_status_name_the_commit_and_the_data_format() {
     let version = rig::throng(&["--version"]).stdout;
     let build = version.trim().strip_prefix("throng ").expect("the name");

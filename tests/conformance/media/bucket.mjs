@@ -92,20 +92,23 @@ export async function series(s3) {
   const node = await Node.start("series", "node", "", "--shards", "2");
   const user = await User.start(node);
   const sent = new Map();
+  const secret = ["--secret", `${folder}/backup-secret`];
+  fs.writeFileSync(secret[1], "correct horse battery staple");
   for (const [kind, age] of [["full", "1d"], ["incremental", "1d"], ["full", "1s"], ["incremental", "1d"]]) {
     const bytes = randomBytes(1_000);
     sent.set(await user.send(await user.ask("POST", `${user.chat}/files`, bytes)), bytes);
     if (sent.size > 2) await sleep(1_100);
-    const flags = ["--keep", "1s", "--full-every", age, "--without-token-key", "--ops", node.ready.ops, "--data-dir", node.dir];
+    const flags = ["--keep", "1s", "--full-every", age, ...secret, "--ops", node.ready.ops, "--data-dir", node.dir];
     const made = throng("backup", `${s3.url}/series`, ...flags);
     assert.match(made.stdout, new RegExp(`^2 shards.*-${kind}\\n`), made.stdout + made.stderr);
+    assert.doesNotMatch(made.stderr, /this command copies/);
   }
   await node.kill();
   assert.equal(new Set((await s3.keys("series")).map((key) => key.split("/")[1])).size, 3, "two backups and their ledger");
   assert.match(throng("backup", "list", `${s3.url}/series`).stdout, /-full\n +\d+ bytes.*\n.*-incremental\n +\d+ bytes/);
-  assert.match(throng("backup", "check", `${s3.url}/series`).stdout, /4 files are intact/);
+  assert.match(throng("backup", "check", `${s3.url}/series`, ...secret).stdout, /4 files are intact/);
   fs.mkdirSync(`${folder}/newest`);
-  const restored = throng("restore", `${s3.url}/series`, "--data-dir", "newest/node", "--accounts-file", "newest/accounts.sqlite");
+  const restored = throng("restore", `${s3.url}/series`, ...secret, "--data-dir", "newest/node", "--accounts-file", "newest/accounts.sqlite");
   assert.match(restored.stdout, /^4 files restored/m, restored.stderr);
   const again = await User.start(await Node.start("newest", "node", ""), "/v1/login");
   for (const [message, bytes] of sent) assert.equal(await again.hashOf(message), await hashOf([bytes]));

@@ -13,7 +13,7 @@ use super::limits::TEXT_MAX;
 /// Returns the parameters of a request, or `None` if its body does not have the form that the path expects.
 pub(super) fn of(path: &str, body: &[u8]) -> Option<Value> {
     let parameters = match path {
-        "/backup" => json!(serde_json::from_slice::<Order>(body).ok()?),
+        "/backup" => json!(serde_json::from_slice::<Order>(body).ok()?.redacted()),
         "/drain" => json!(serde_json::from_slice::<DrainOrder>(body).ok()?),
         "/users" => serde_json::from_slice::<UserOrder>(body).ok()?.redacted(),
         "/cluster" => json!(serde_json::from_slice::<Change>(body).ok()?),
@@ -52,6 +52,14 @@ mod tests {
         for path in ["/backup", "/drain", "/drain/undo", "/cluster", "/hold", "/backups"] {
             assert_eq!(of(path, br#"{"password":"secret"}"#), None, "{path}");
         }
+    }
+
+    #[test]
+    fn the_key_of_a_backup_is_left_out() {
+        let contents = json!({"shards": 1, "is_current": true, "has_files": true});
+        let share = json!({"location": "s3://backups", "base": null, "contents": contents, "shards": [0]});
+        let order = json!({"encrypted_share": [share, vec![7; 32]]}).to_string();
+        assert_eq!(of("/backup", order.as_bytes()), Some(json!({"share": share})));
     }
 
     #[test]

@@ -363,6 +363,11 @@ fn health() -> Vec<Metric> {
             },
         ),
         gauge(
+            "throng_backup_age_seconds",
+            "Time since the last complete backup began, or for which the node has waited for the first.",
+            |s| Some(s.status.backups.as_ref()?.age_ms / 1_000),
+        ),
+        gauge(
             "throng_cluster_degraded",
             "1 on the leader of the first shard while a rule of the operations page says Down or Degraded.",
             |s| Some(s.is_cluster_degraded),

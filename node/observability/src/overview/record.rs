@@ -244,6 +244,7 @@ impl Recorder {
             push_key: sources.program.push_key(),
             unix_ms: Some(now),
             health: sources.health(),
+            backups: sources.program.backups(),
             has_database: sources.database().is_some(),
             database_outage: sources.database().and_then(|database| database.outage),
             unreached_leader: state

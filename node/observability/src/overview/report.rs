@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::ops::{AddAssign, RangeInclusive};
 
 use serde::{Deserialize, Serialize};
+use throng_ops::backup::BackupsView;
 use throng_ops::health::Health;
 use throng_ops::overview::{Buckets, Client, Closed, Drain, Event, Sample, Series};
 use throng_ops::status::Resources;
@@ -51,6 +52,7 @@ pub(super) struct Report {
     /// Its trusted time when it made the report.
     pub(super) unix_ms: Option<u64>,
     pub(super) health: Health,
+    pub(super) backups: Option<BackupsView>,
     /// Whether the node reaches no other, and therefore moves its clients.
     pub(super) is_cut_off: bool,
     /// A node that leads a shard, but that the gateway of this one has not reached for some seconds.

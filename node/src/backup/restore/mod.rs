@@ -16,8 +16,8 @@ mod report;
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
-use std::fs::{self, File};
-use std::io::{self, BufReader, Read, Seek};
+use std::fs;
+use std::io::{self, BufReader, Read};
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
@@ -37,11 +37,12 @@ use self::cluster::Cluster;
 use self::ledger::Entries;
 use self::node::Node;
 use super::count_accounts;
-use crate::archive::manifest::{ACCOUNTS, Manifest, part_name};
+use super::unlock::unlock;
+use crate::archive::manifest::{ACCOUNTS, part_name};
+use crate::archive::part::Part;
 use crate::archive::rows;
-use crate::archive::seal::read_secret;
 use crate::archive::source::Source;
-use crate::cli::{RestoreArgs, TokenKeyArgs};
+use crate::cli::RestoreArgs;
 use crate::error::Failure;
 use crate::settings::memory::{self, MemoryLimit};
 use crate::staging::{UNFINISHED, first_row, prepared};
@@ -56,17 +57,18 @@ const START_MAX: Duration = Duration::from_secs(120);
 /// # Errors
 /// [`Failure`] if the backup is incomplete or damaged, or a node, the database or the store of files is in use.
 pub(crate) fn run(args: &RestoreArgs) -> Result<(), Failure> {
-    let source = Source::open(&args.from)?;
+    let mut source = Source::open(&args.from)?;
+    let keys = unlock(&mut source, &args.token_key)?.unwrap_or_default();
     let manifest = source.manifest();
     outln!("restoring {manifest}");
     if !args.without_files {
         source.check_complete(args.accept_lost_files)?;
     }
     source.check(!args.without_files)?;
-    let keys = keys(manifest, &args.token_key)?.unwrap_or_default();
     let (accounts, count) = open_accounts(&source)?.unzip();
     let ledger = Entries::read(args, manifest)?;
     let choices = Choices {
+        origins: manifest.origins(),
         backup: manifest.checksum(),
         backup_ms: manifest.created_ms,
         backup_epoch: manifest.epoch,
@@ -119,33 +121,11 @@ fn await_service(nodes: &[SocketAddr], shards: u32) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Decrypts the keys, unless the backup has none or the arguments leave them out.
-pub(super) fn keys(manifest: &Manifest, args: &TokenKeyArgs) -> Result<Option<Vec<u8>>, Failure> {
-    match (&manifest.keys, &args.secret) {
-        (_, None) if args.without_token_key => Ok(None),
-        (None, None) => Ok(None),
-        (None, Some(_)) => Err(Failure::Config("the backup has no token key; leave --secret out".into())),
-        (Some(_), None) => Err(Failure::Config(
-            "the backup has the token key: use --secret FILE with the secret of the backup to restore the key, or \
-             --without-token-key to leave it out, in which case every client needs a new token"
-                .into(),
-        )),
-        (Some(sealed), Some(path)) => match sealed.open(&read_secret(path)?, &manifest.cluster) {
-            Some(keys) => Ok(Some(keys)),
-            None => Err(Failure::Runtime(format!(
-                "{} is not the secret that the keys were encrypted with",
-                path.display()
-            ))),
-        },
-    }
-}
-
 /// Returns the file of the accounts, and their number.
-pub(super) fn open_accounts(source: &Source) -> Result<Option<(File, u64)>, Failure> {
+pub(super) fn open_accounts(source: &Source) -> Result<Option<(Part, u64)>, Failure> {
     let Some(checksum) = &source.manifest().accounts else { return Ok(None) };
-    let mut file = source.file(ACCOUNTS, checksum)?;
+    let file = source.file(ACCOUNTS, checksum)?;
     let count = count_accounts(&file).map_err(|why| source.failure(ACCOUNTS, why))?;
-    file.rewind().map_err(|why| source.failure(ACCOUNTS, why))?;
     Ok(Some((file, count)))
 }
 
@@ -155,7 +135,7 @@ fn restore(
     source: &Source,
     choices: Choices,
     keys: &[u8],
-    accounts: Option<File>,
+    accounts: Option<Part>,
     ledger: &Entries,
 ) -> Result<Plan, Failure> {
     let plan = if let Some(plan) = plan::unfinished(nodes, &choices) {
@@ -223,14 +203,14 @@ fn fill(
 }
 
 /// Returns the blobs that the rows name.
-fn send_rows(cluster: Cluster<'_>, shard: u32, files: &[File]) -> anyhow::Result<BTreeSet<Blob>> {
+fn send_rows(cluster: Cluster<'_>, shard: u32, files: &[Part]) -> anyhow::Result<BTreeSet<Blob>> {
     let (own, named) = rows::read(files, (shard, cluster.plan.shards), |batch| Ok(cluster.write(batch)?))?;
     cluster.write(&vec![first_row(shard, cluster.group_of(ShardId(shard))?, own.version)])?;
     Ok(named)
 }
 
 /// Sends the named blobs of a pack, and returns their number. The others were deleted before the backup ended.
-fn send_blobs(cluster: Cluster<'_>, pack: File, named: &BTreeSet<Blob>) -> anyhow::Result<u64> {
+fn send_blobs(cluster: Cluster<'_>, pack: Part, named: &BTreeSet<Blob>) -> anyhow::Result<u64> {
     let mut pack = BufReader::new(pack);
     let mut count = 0;
     while let Some(packed) = Packed::read(&mut pack)? {

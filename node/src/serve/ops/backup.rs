@@ -38,6 +38,7 @@ use throng_wire::{Epoch, History, ShardId, Tenant};
 use tokio::sync::{Notify, mpsc};
 
 use super::Admin;
+use crate::backup_record::BackupRecord;
 use crate::serve::maintenance::{Maintenance, NO_STORAGE, operate};
 use crate::serve::roles::http;
 use crate::settings::config::Config;
@@ -64,6 +65,8 @@ pub(crate) struct Source {
     database: Database,
     pub(super) store: Option<throng_media::Options>,
     is_gateway: bool,
+    /// `None` without the storage role.
+    pub(super) record: Option<Arc<BackupRecord>>,
 }
 
 impl Source {
@@ -77,6 +80,7 @@ impl Source {
             database,
             store,
             is_gateway: config.gateway,
+            record: config.router.then(|| Arc::new(BackupRecord::open(&config.data_dir))),
         }
     }
 
@@ -124,7 +128,16 @@ pub(super) async fn part(admin: &Arc<Admin>, order: Order) -> Result<Body, Refus
         Order::Blobs(names) => blobs(source.store.clone(), &names).await?,
         Order::Accounts => accounts(&source.database, &admin.claim).await?,
         Order::Keys => keyring::pack(&source.keys).map_err(conflict)?.into(),
-        Order::Share(share) => super::share::start(Arc::clone(admin), share).map_err(unavailable)?,
+        Order::Share(share) => super::share::start(Arc::clone(admin), share, None).map_err(unavailable)?,
+        Order::EncryptedShare(share, key) => {
+            super::share::start(Arc::clone(admin), share, Some(key)).map_err(unavailable)?
+        }
+        Order::Made(made) => {
+            let record = source.record.clone().ok_or_else(|| conflict(NO_STORAGE))?;
+            let noted = tokio::task::spawn_blocking(move || record.note_backup(&made)).await;
+            noted.map_err(unavailable)?.map_err(unavailable)?;
+            Body::empty()
+        }
     })
 }
 

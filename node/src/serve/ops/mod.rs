@@ -25,6 +25,7 @@ use axum::routing::{get, post};
 use throng_gateway_core::MemoryUse;
 use throng_observability::audit::{self, Audit};
 use throng_observability::{DrainState, Events, Program, calendar};
+use throng_ops::backup::BackupsView;
 use throng_ops::health::{Component, Health};
 use throng_ops::scrub::ScrubView;
 use throng_ops::search::SearchView;
@@ -89,6 +90,10 @@ impl Program for Admin {
             health.extend(failure.map(|failure| (component, Some(failure))));
         }
         health
+    }
+
+    fn backups(&self) -> Option<BackupsView> {
+        Some(self.backup.record.as_ref()?.view())
     }
 
     fn store_id(&self) -> Option<String> {
@@ -192,7 +197,7 @@ async fn confirm_clock(State(admin): State<Arc<Admin>>) -> (StatusCode, String) 
     })
 }
 
-/// Makes this cluster the owner of its store of files.
+/// Makes this cluster the owner of its store of files, and the successor of the one from which it was restored.
 async fn adopt_files(State(admin): State<Arc<Admin>>) -> (StatusCode, String) {
     let adopted = async {
         let store = admin.backup.store.clone().context("this node has no media.store")?;
@@ -204,7 +209,14 @@ async fn adopt_files(State(admin): State<Arc<Admin>>) -> (StatusCode, String) {
             );
         }
         let previous = media.adopt().await?;
-        Ok(format!("{text}; its previous owner was {}\n", previous.as_deref().unwrap_or("not recorded")))
+        let mut text =
+            format!("{text}; its previous owner was {}\n", previous.as_deref().unwrap_or("not recorded"));
+        if let Some(record) = admin.backup.record.clone()
+            && tokio::task::spawn_blocking(move || record.note_origins_gone()).await??
+        {
+            text += "`throng backup --keep` also deletes the old backups of the cluster that this one was restored from\n";
+        }
+        Ok(text)
     };
     answer(adopted.await)
 }

@@ -11,7 +11,7 @@ use bytes::{Buf, Bytes};
 use futures_util::TryStreamExt;
 use futures_util::stream::unfold;
 use throng_media::Location;
-use throng_ops::backup::{Order, Share};
+use throng_ops::backup::{ChainKey, Order, Share};
 use throng_storage::Space;
 use tokio::runtime::Handle;
 use tokio::sync::mpsc;
@@ -32,14 +32,14 @@ const SILENCE_MAX: Duration = Duration::from_secs(90);
 const NO_ROOM: &str = "its disk has too little room for a temporary copy";
 
 /// Starts a thread for the share, and returns its reports. The thread ends early if the command disconnects.
-pub(super) fn start(admin: Arc<Admin>, share: Share) -> io::Result<Body> {
+pub(super) fn start(admin: Arc<Admin>, share: Share, key: Option<ChainKey>) -> io::Result<Body> {
     // /tmp may be small, or in memory. The files have no names, so none can stay behind.
     let _ = tempfile::env::override_temp_dir(&admin.backup.data_dir); // an earlier backup may have set it
     let (reports, queue) = mpsc::channel(1);
     let mut node = Node { admin, runtime: Handle::current(), reports };
     std::thread::Builder::new().name("backup".into()).spawn(move || {
         throng_storage::yield_to_loops();
-        if let Err(error) = node.write(&share) {
+        if let Err(error) = node.write(&share, key.as_ref()) {
             tracing::warn!(%error, "backup: cannot write to its bucket");
             let _ = node.reports.blocking_send(Report::Failed(error.to_string())); // the command may have ended
         }
@@ -61,16 +61,17 @@ struct Node {
 }
 
 impl Node {
-    fn write(&mut self, share: &Share) -> anyhow::Result<()> {
+    fn write(&mut self, share: &Share, key: Option<&ChainKey>) -> anyhow::Result<()> {
         let shards = self.admin.maintenance.as_ref().context("it has no storage")?.shards;
         ensure!(
             share.contents.shards == shards && share.shards.iter().all(|it| *it < shards),
             "it has {shards} shards"
         );
         let location: Location = share.location.parse()?;
-        let mut target = Target::join(&location)?;
+        let mut target = Target::join(&location, key.cloned())?;
         let chain =
             share.base.as_ref().map(|folder| Source::at(&location.parent().join(folder))).transpose()?;
+        let chain = chain.map(|chain| chain.with_key(key));
         for &number in &share.shards {
             let old_bytes = chain.as_ref().map_or(0, |chain| chain.row_bytes(number));
             ensure!(old_bytes <= self.room()?, NO_ROOM);

@@ -28,6 +28,7 @@ use throng_wire::NodeId;
 use super::access;
 use super::push::PushRole;
 use super::workers::Workers;
+use crate::backup_record::BACKUP_FILES;
 use crate::error::Failure;
 use crate::keys::token_key;
 use crate::random::{random_id, random_u64};
@@ -431,6 +432,7 @@ fn open_options(
         .map(String::from),
     );
     options.foreign.extend(CLOCK_FILES.map(String::from));
+    options.foreign.extend(BACKUP_FILES.map(String::from));
     options.foreign.push(throng_observability::HISTORY_DIR.to_owned());
     options.foreign.extend(throng_observability::audit::file_names()); // a gateway may have used the directory before
     if config.keys.parent() == Some(config.data_dir.as_path()) {

@@ -5,7 +5,7 @@ use throng_ops::overview::Alert;
 use throng_ops::quorum::Fault;
 use throng_ops::status::GatewayView;
 
-use super::{BAD_MIN, BURN, clients};
+use super::{BAD_MIN, BURN, backups, clients};
 use crate::overview::cluster::Cluster;
 use crate::overview::limits::DISK_MAX;
 use crate::overview::peers::Member;
@@ -47,6 +47,7 @@ pub(super) fn alerts(cluster: &Cluster) -> Vec<Alert> {
             ("ThrongSendsRefused", "Sends refused", is_refusing),
             format!("{} of {}", counts.unstored(), counts.all()),
         ),
+        (("ThrongNoRecentBackup", "No recent backup", backups::is_overdue(cluster)), "cluster".to_owned()),
         (("ThrongNoGatewayOpen", "No gateway accepts clients", free == 0.0), "cluster".to_owned()),
         (
             ("ThrongGatewaysAlmostFull", "Gateways almost full", free < FREE_MIN),

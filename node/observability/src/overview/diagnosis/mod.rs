@@ -2,6 +2,7 @@
 //! the rules.
 
 mod alerts;
+mod backups;
 mod blame;
 mod cause;
 mod clients;
@@ -49,6 +50,7 @@ pub(super) fn diagnose(cluster: &Cluster) -> Diagnosis {
         }
     }
     first.reason.extend(gateways::twins(cluster));
+    first.reason.extend(backups::remark(cluster).filter(|_| first.level != Level::Down));
     Diagnosis { alerts: alerts::alerts(cluster), ..first }
 }
 

@@ -7,6 +7,8 @@
 //!
 //! A chain is deleted as a whole, when the full backup of a later one is complete, intact and older than `--keep`.
 
+mod prune;
+
 use std::fs::{self, File, TryLockError};
 use std::io;
 use std::os::unix::fs::{MetadataExt, PermissionsExt};
@@ -20,9 +22,10 @@ use throng_runtime::{errln, outln, unix_millis};
 
 use super::{Error, connect, write};
 use crate::archive::blobs;
-use crate::archive::manifest::MANIFEST;
+use crate::archive::manifest::{MANIFEST, Manifest};
 use crate::archive::name::Name;
 use crate::archive::repository::Repository;
+use crate::archive::secret::Secret;
 use crate::archive::source::{CHAIN_MAX, Source, Stored};
 use crate::cli::BackupArgs;
 use crate::error::Failure;
@@ -43,15 +46,15 @@ pub(super) fn report_failure(args: &BackupArgs) {
 }
 
 /// Adds one backup to the series, or with `--every` does so until the process is stopped.
-pub(super) fn run(args: &BackupArgs, keep: Duration) -> Result<(), Failure> {
-    let Some(every) = args.series.every else { return Series::open(args)?.add()?.finish(keep) };
+pub(super) fn run(args: &BackupArgs, secret: Option<&Secret>, keep: Duration) -> Result<(), Failure> {
+    let Some(every) = args.series.every else { return Series::open(args, secret)?.add()?.finish(keep) };
     // A restart must not cause an additional backup.
-    let mut pause = Series::open(args)?.age().map_or(Duration::ZERO, |age| every.saturating_sub(age));
+    let mut pause = Series::open(args, secret)?.age().map_or(Duration::ZERO, |age| every.saturating_sub(age));
     loop {
         outln!("next backup in {} s", pause.as_secs());
         std::thread::sleep(pause);
         let began = Instant::now();
-        let added = Series::open(args).map_err(Error::Other).and_then(Series::add);
+        let added = Series::open(args, secret).map_err(Error::Other).and_then(Series::add);
         // If a backup was made, neither lost files nor a store that refuses deletions must cause one at every retry.
         let (outcome, is_made) = match added {
             Ok(series) => (series.finish(keep), true),
@@ -69,16 +72,19 @@ pub(super) fn run(args: &BackupArgs, keep: Duration) -> Result<(), Failure> {
 
 struct Series<'a> {
     args: &'a BackupArgs,
+    secret: Option<&'a Secret>,
     repository: Rc<Repository>,
     /// The backups that were there at first, the oldest first.
     names: Vec<Name>,
+    /// Those of the clusters that this one has replaced, which are not among `names`.
+    replaced: Vec<Name>,
     /// When the new backup began, by the clock of the cluster.
     began: ClockView,
     _lock: Option<File>,
 }
 
 impl<'a> Series<'a> {
-    fn open(args: &'a BackupArgs) -> Result<Self, Failure> {
+    fn open(args: &'a BackupArgs, secret: Option<&'a Secret>) -> Result<Self, Failure> {
         let repository = Repository::new(args.out())?;
         let failed = |error| Failure::runtime(args.out(), error);
         let _lock =
@@ -91,6 +97,8 @@ impl<'a> Series<'a> {
         }
         Ok(Self {
             args,
+            secret,
+            replaced: Vec::new(),
             names: repository.backups().map_err(failed)?,
             repository: Rc::new(repository),
             began: ClockView::default(),
@@ -110,24 +118,27 @@ impl<'a> Series<'a> {
         let now = nodes.clock.trusted_ms;
         self.began = nodes.clock;
         let future = self.names.split_off(self.names.partition_point(|name| name.is_before(now)));
-        let all = self.names.len();
         // A node that has lost its disk may begin a new, empty cluster. Its backups must not displace the others.
-        self.names.retain(|name| name.history == history);
+        let others = Vec::from_iter(self.names.extract_if(.., |name| name.history != history));
+        let last = self.last()?;
+        let replaced = nodes.replaced(last.as_ref());
+        self.replaced = others.iter().filter(|name| replaced.contains(&name.history)).cloned().collect();
         let has_full = self
             .last_finished(|name| name.is_full && !name.is_before(self.ago(self.args.series.full_every)))?
             .is_some();
         let base = self.last_finished(|_| has_full)?;
-        match self.write(&Name::new(now, &history, base.is_none()), base) {
+        match self.write(&Name::new(now, &history, base.is_none()), base, last.as_ref()) {
             Err(Error::Base(why)) => {
                 outln!("making a full backup: {why}");
-                self.write(&Name::new(now, &history, true), None)?;
+                self.write(&Name::new(now, &history, true), None, last.as_ref())?;
             }
             written => written?,
         }
-        if all > self.names.len() {
+        if others.len() > self.replaced.len() {
             outln!(
-                "{} backups are of other clusters or from before a restore, and stay until you delete them",
-                all - self.names.len()
+                "{} backups of other clusters stay; if this one was restored from them and they have ended for good, run \
+                 `throng adopt-files`",
+                others.len() - self.replaced.len()
             );
         }
         // A restore would take it for the newest one.
@@ -150,16 +161,34 @@ impl<'a> Series<'a> {
             .map_err(|error| Failure::runtime(format!("cannot write {}", file.display()), error))
     }
 
-    fn write(&self, name: &Name, base: Option<&Name>) -> Result<(), Error> {
-        let chain = base.map(|base| self.chain(base)).transpose().map_err(Error::Base)?;
+    /// Returns the last manifest that can be read. A series keeps its secret, or a lost or replaced file would in time leave
+    /// only backups that are open to all, or to no one.
+    fn last(&self) -> Result<Option<Manifest>, Failure> {
+        let last = self.names.iter().rev().find_map(|name| self.stored(name).transpose()).transpose()?;
+        let Some(last) = last else { return Ok(None) };
+        let refusal = match self.secret {
+            Some(secret) => last.check_secret(secret).err().map(|wrong| wrong.to_string()),
+            None => {
+                last.manifest.seal.as_ref().map(|_| "it is encrypted, and there is no --secret".to_owned())
+            }
+        };
+        match refusal {
+            Some(why) => Err(Failure::Config(format!(
+                "cannot continue {}: {why}; give the secret of this series, or begin a new one in another place",
+                self.args.out()
+            ))),
+            None => Ok(Some(last.manifest)),
+        }
+    }
+
+    fn write(&self, name: &Name, base: Option<&Name>, last: Option<&Manifest>) -> Result<(), Error> {
+        let chain = base.map(|base| self.base(base)).transpose().map_err(Error::Base)?;
         let (nodes, operator) = connect(self.args)?;
         if nodes.history() != name.history {
             return Err(Failure::runtime(nodes.first(), "another cluster has answered").into());
         }
-        let last = self.names.iter().rev().find_map(|name| self.stored(name).transpose()).transpose()?;
-        let last = last.as_ref().map(|stored| &stored.manifest);
-        let written =
-            write(self.args, (nodes, operator), &self.location(name), base.zip(chain.as_ref()), last);
+        let out = self.location(name);
+        let written = write(self.args, self.secret, (nodes, operator), &out, base.zip(chain.as_ref()), last);
         if let Err(Error::Base(_) | Error::Other(_)) = written {
             let _ = self.repository.delete(name); // what stays is deleted with its chain
         }
@@ -171,7 +200,7 @@ impl<'a> Series<'a> {
     /// read, so that is no failure here.
     fn compare_files(&self, name: &Name) -> Result<(), Failure> {
         let older = Vec::from_iter(self.names.iter().filter_map(|name| self.stored(name).ok()?));
-        let Ok(Some(blob)) = Source::at(&self.location(name))?.changed_blob(older.iter()) else {
+        let Ok(Some(blob)) = self.source(name)?.changed_blob(older.iter()) else {
             return Ok(());
         };
         Err(Failure::Runtime(format!(
@@ -181,73 +210,36 @@ impl<'a> Series<'a> {
         )))
     }
 
+    /// A backup that the secret does not open stays unreadable, except for its manifest.
     fn stored(&self, name: &Name) -> Result<Option<Stored>, Failure> {
-        Stored::find(&self.repository, name, self.location(name))
+        let mut found = Stored::find(&self.repository, name, self.location(name))?;
+        if let Some((stored, secret)) = found.as_mut().zip(self.secret) {
+            let _ = stored.unlock(secret);
+        }
+        Ok(found)
     }
 
-    /// Opens the chain that ends with a backup, if it can be continued.
+    fn source(&self, name: &Name) -> Result<Source, Failure> {
+        let mut source = Source::at(&self.location(name))?;
+        self.secret.map_or(Ok(()), |secret| source.unlock(secret)).map(|()| source)
+    }
+
+    /// Opens the chain that ends with a backup, if all its files are there.
     fn chain(&self, last: &Name) -> Result<Source, Failure> {
-        let chain = Source::at(&self.location(last))?;
-        if chain.len() == CHAIN_MAX {
-            return Err(Failure::Runtime(format!("the last one was {CHAIN_MAX} backups ago")));
-        }
+        let chain = self.source(last)?;
         chain.check_sizes(true).map(|()| chain)
     }
 
-    /// Deletes the chains that no restore to this time or a later one needs.
-    fn prune(&self, oldest_ms: u64) -> Result<(), Failure> {
-        let suffices = |name: &&Name| {
-            name.is_full
-                && name.is_before(oldest_ms)
-                && self.repository.lacks_nothing(name)
-                && self.chain(name).is_ok()
-        };
-        let Some(first) = self.last_finished(suffices)? else {
-            return Ok(());
-        };
-        let kept = Source::at(&self.location(first))?;
-        // From the newest, so that an interruption leaves no backup without its base.
-        let mut displaced = Vec::new();
-        for name in self.names.iter().rev().filter(|name| *name < first) {
-            let location = self.location(name);
-            let stored = self.stored(name)?;
-            if let Some(Stored { manifest: older, .. }) = &stored
-                && let Some(part) =
-                    kept.manifest().left_out().find(|part| older.left_out().all(|other| other != *part))
-            {
-                outln!(
-                    "later backups have no {part}, so {location} and those before it stay until you delete them"
-                );
-                break;
-            }
-            displaced.push((name, stored));
+    /// Like [`Series::chain`], if the next backup can continue it.
+    fn base(&self, last: &Name) -> Result<Source, Failure> {
+        let chain = self.chain(last)?;
+        if chain.len() == CHAIN_MAX {
+            return Err(Failure::Runtime(format!("the last one was {CHAIN_MAX} backups ago")));
         }
-        if displaced.is_empty() {
-            return Ok(());
+        if self.secret.is_some() && chain.manifest().seal.is_none() {
+            return Err(Failure::Runtime("the earlier ones are not encrypted".into()));
         }
-        let damaged = |why| {
-            Failure::Runtime(format!(
-                "the backup was made, but no old ones are deleted: {why}; {DAMAGE_ADVICE}"
-            ))
-        };
-        if let Some(blob) =
-            kept.changed_blob(displaced.iter().rev().flat_map(|(_, stored)| stored)).map_err(damaged)?
-        {
-            outln!(
-                "{first} has a changed copy of the file {}, so the backups before it stay",
-                blobs::folder(blob)
-            );
-            return Ok(());
-        }
-        kept.check_contents(true).map_err(damaged)?;
-        for (name, _) in displaced {
-            let location = self.location(name);
-            self.repository
-                .delete(name)
-                .map_err(|error| Failure::runtime(format!("cannot delete {location}"), error))?;
-            outln!("deleted {location}");
-        }
-        Ok(())
+        Ok(chain)
     }
 
     fn last_finished(&self, is_wanted: impl Fn(&&Name) -> bool) -> Result<Option<&Name>, Failure> {
