@@ -1,5 +1,7 @@
 //! Nodes whose system clock is wrong.
 
+mod backups;
+
 use std::fs;
 use std::path::Path;
 use std::time::Duration;

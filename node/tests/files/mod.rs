@@ -6,6 +6,7 @@ mod groups;
 mod leaks;
 mod photos;
 mod plain;
+mod pruning;
 mod resumable;
 mod sdk;
 mod series;
