@@ -371,6 +371,18 @@ tests:
           - { labels: '{alertname="ThrongReloadFailed", instance="wrong"}', value: 1 }
           - { labels: '{alertname="ThrongBackupOld", instance="old"}', value: 1 }
 
+  - name: a cluster without a recent backup fires, but not a node that has missed one
+    interval: 1m
+    input_series:
+      - { series: 'throng_backup_age_seconds{cluster="forgotten", instance="a"}', values: '180000x10' }
+      - { series: 'throng_backup_age_seconds{cluster="daily", instance="b"}', values: '90000x10' }
+      - { series: 'throng_backup_age_seconds{cluster="daily", instance="c"}', values: '180000x10' }
+    promql_expr_test:
+      - eval_time: 5m
+        expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="ThrongNoRecentBackup", cluster="forgotten"}', value: 1 }
+
   - name: a degraded cluster fires, whichever node reports it
     interval: 1m
     input_series:

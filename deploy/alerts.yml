@@ -292,6 +292,16 @@ groups:
           summary: "The operations page of {{ $labels.cluster }} reports a fault."
           runbook: "runbook.md#throngclusterdegraded"
 
+      # A node that was down during a backup does not know of it. Two days suit daily backups.
+      - alert: ThrongNoRecentBackup
+        expr: min by (cluster) (throng_backup_age_seconds) > 2 * 86400
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Cluster {{ $labels.cluster }} has had no complete backup for {{ $value | humanizeDuration }}."
+          runbook: "runbook.md#throngnorecentbackup"
+
       # The node exporter reads this from the file of `throng backup --metrics-file`. Two days suit daily backups.
       - alert: ThrongBackupOld
         expr: time() - throng_backup_timestamp_seconds > 2 * 86400

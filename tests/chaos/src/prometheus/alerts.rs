@@ -61,6 +61,7 @@ pub(super) fn cases(nodes: &Nodes<'_>) -> Vec<Case> {
         ("ThrongComponentFails", cluster("slow"), "a clock that jumps"),
         ("ThrongBackupFailed", cluster("backups"), "a backup without a node"),
         ("ThrongClusterDegraded", cluster("slow"), "a damaged database"),
+        ("ThrongNoRecentBackup", cluster("slow"), "a backup from three days ago"),
         ("ThrongBackupOld", cluster("backups"), "a backup from three days ago"),
     ];
     cases.into_iter().map(|(alert, place, fault)| Case { alert, place, fault }).collect()

@@ -4,7 +4,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
+use serde_json::json;
 use throng_rig::file::{self, Folder};
+use throng_rig::http::Client;
 use throng_rig::process::{Process, output_of};
 use throng_rig::server::Server;
 
@@ -46,9 +48,15 @@ impl Backups {
         Ok(())
     }
 
-    pub(super) fn backdate(&self, days: u64) -> Result<()> {
+    /// Changes the time of the backup, in the file and in the node.
+    pub(super) fn backdate(&self, node: &Server, days: u64) -> Result<()> {
         let text = file::read(&self.metrics)?;
         let (start, seconds) = text.trim_end().rsplit_once(' ').context("a file without a value")?;
-        file::write(&self.metrics, format!("{start} {}\n", seconds.parse::<u64>()? - days * 86_400))
+        let seconds = seconds.parse::<u64>()? - days * 86_400;
+        let token = file::read(node.keys().join("ops.token"))?;
+        let made = json!({"made": {"began_ms": seconds * 1_000}});
+        let answer = Client::new(node.ops()).ask("POST", "/backup", token.trim(), Some(&made))?;
+        ensure!(answer.status == 200, "the node refuses the time: {}", answer.body);
+        file::write(&self.metrics, format!("{start} {seconds}\n"))
     }
 }

@@ -53,7 +53,7 @@ pub(super) fn cause_all(nodes: &mut Nodes<'_>) -> Result<Vec<Process>> {
     eventually(|| (nodes.full.metric("throng_busy")? > 0).then_some(()).context("the node takes writes"))?;
     lasting.push(Process::start_quiet(&mut user(&["erase", "bob", "--yes"]))?);
     nodes.clock.set_error(7_200)?;
-    nodes.backups.backdate(3)?;
+    nodes.backups.backdate(&nodes.slow, 3)?;
     nodes.backups.fail(&nodes.programs.throng)?;
     reload_unknown_setting(&nodes.three)?;
     damage_database(&nodes.slow)?;
