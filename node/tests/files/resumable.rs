@@ -177,3 +177,25 @@ fn a_piece_or_a_compressed_body_is_not_stored_as_the_file() {
     let line = format!("PATCH {}", chat.location(2));
     assert_eq!(request(&chat.node, &chat.alice.token, &line, &piece, b"ab").status, 400);
 }
+
+#[test]
+fn an_empty_file_is_uploaded_in_both_ways_downloaded_and_backed_up() {
+    let mut chat = Chat::start();
+    let upload = chat.location(0);
+    assert_eq!(chat.offset(&chat.node, &upload), 0);
+    for file in [chat.upload("name=empty.txt", b"").json(201), chat.finish(&chat.node, &upload).json(200)] {
+        assert_eq!(file["size"], 0);
+        let message = chat.send(&file);
+        let url = chat.link(&message)["url"].take();
+        let whole = get(&chat.node, &url, &[]);
+        assert_eq!((whole.status, whole.body.len()), (200, 0));
+        assert_eq!(get(&chat.node, &url, &["Range: bytes=0-"]).status, 416);
+    }
+    let said = chat.operate(&["backup", crate::path(&chat.dir.path().join("backup")), "--without-token-key"]);
+    assert!(
+        said.code == Some(0) && said.stdout.contains("2 files included"),
+        "{}{}",
+        said.stdout,
+        said.stderr
+    );
+}

@@ -246,7 +246,9 @@ async fn a_cancelled_upload_leaves_nothing_and_errors_have_their_types() {
 
     assert!(matches!(begin(chat.dir.path().to_owned()).await, Err(FileError::Local(_))));
     let empty = write(&chat, "empty", b"");
-    assert_eq!(refusal(begin(empty.clone()).await), (422, Some(Code::LIMIT)));
+    let begun = begin(empty.clone()).await.expect("begun");
+    assert_eq!(soon(alice.upload(&begun, |_| {})).await.expect("stored").size, Some(0));
+    soon(alice.cancel(&begun)).await.expect("cancelled");
     fs::File::create(&empty).and_then(|sparse| sparse.set_len(3_000_000_000)).expect("enlarged");
     assert_eq!(refusal(begin(empty).await), (413, Some(Code::BODY_TOO_LARGE)));
     let broken =

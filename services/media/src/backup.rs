@@ -60,7 +60,7 @@ impl Packed {
     pub fn has_plausible_size(&self, thumbnail_size: Option<u64>) -> bool {
         let id = self.blob.id;
         let fits = BlobId::new(self.size.saturating_add(OVERHEAD_BYTES), id.0) == id;
-        self.size > 0 && thumbnail_size.map_or(fits, |size| size > 0)
+        thumbnail_size.map_or(fits, |size| size > 0 && self.size > 0)
     }
 
     /// Returns the header as it is in a pack.

@@ -102,7 +102,6 @@ RULES = {
     "a search has a grammar": Rule("search_messages", "A query has at most|Add a word|Write dates like|After has:"),
     "a payload of Slack has something to show": Rule("post_to_hook", "The payload has nothing to show"),
     "a photo is a picture": Rule("set_channel_photo set_own_photo", "A photo is an undamaged"),
-    "a file has bytes": Rule("set_channel_photo set_own_photo upload_file", "The file is empty", lambda case: not case.body),
     # The state of the server.
     "only the server makes cursors": Rule(
         "",

@@ -97,7 +97,7 @@ async fn show_upload_options() -> impl IntoResponse {
     (status = 413, description = "The file is too large.", body = Problem),
 ), params(
     Version,
-    ("Upload-Length" = u64, Header, minimum = 1, description = "The size of the file in bytes."),
+    ("Upload-Length" = u64, Header, description = "The size of the file in bytes."),
     ("Upload-Metadata" = Option<String>, Header, format = "upload-metadata",
      description = "`filename` and its value in base64, and `as_file`, with a comma between them."),
 ))]
@@ -106,6 +106,11 @@ async fn create_upload(
     Path(channel): Path<String>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
+    if headers.contains_key("upload-defer-length") {
+        let sentence =
+            "Send Upload-Length: quotas need the size first. Without a size, POST up to 32 MiB to files.";
+        return Err(Problem::new(Code::PROTOCOL, sentence));
+    }
     let upload = caller.begin_upload(id(&channel)?, number(&headers, LENGTH)?, wishes(&headers)?).await?;
     // A relative location is right behind any proxy.
     let location = format!("../../uploads/{}", caller.app.files()?.signer.sign_upload(&upload));

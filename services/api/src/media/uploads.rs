@@ -46,7 +46,7 @@ pub(crate) struct Wishes {
     (status = 403, description = "You may not send here.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
     (status = 413, description = "The file is too large.", body = Problem),
-    (status = 422, description = "The file is empty or a picture whose position cannot be removed, or you have 100 unsent files.", body = Problem),
+    (status = 422, description = "The file is a picture whose position cannot be removed, or you have 100 unsent files.", body = Problem),
 ), params(Wishes), request_body(content((Binary = "application/octet-stream")), description = "The bytes of the file."))]
 pub(crate) async fn upload_file(
     caller: Caller,
@@ -120,18 +120,13 @@ impl Caller {
         wishes: Wishes,
     ) -> Result<Upload, Problem> {
         let files = self.app.files()?;
-        match files.options.file_bytes_max {
-            _ if size == 0 => {
-                return Err(Problem::new(Code::LIMIT, "The file is empty. Send one with at least one byte."));
-            }
-            most if size > most => {
-                return Err(Problem::new(
-                    Code::BODY_TOO_LARGE,
-                    format!("A file has at most {most} bytes. Send a smaller one."),
-                ));
-            }
-            _ => files.media.check_space(size).await.map_err(|error| self.app.problem_of(error))?,
+        let most = files.options.file_bytes_max;
+        // A limit of zero turns uploads off.
+        if size.max(1) > most {
+            let sentence = format!("A file has at most {most} bytes. Send a smaller one.");
+            return Err(Problem::new(Code::BODY_TOO_LARGE, sentence));
         }
+        files.media.check_space(size).await.map_err(|error| self.app.problem_of(error))?;
         let upload = files.signer.begin(self.bearer.tenant, channel, size, now_s() + UPLOAD_LIFE.as_secs());
         let mut upload = upload.map_err(|error| Problem::internal(&error))?;
         upload.name = wishes.name.as_deref().and_then(file_name);
