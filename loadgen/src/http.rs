@@ -2,7 +2,7 @@
 
 use std::net::{SocketAddr, ToSocketAddrs};
 use std::path::PathBuf;
-use std::{env, fs, io};
+use std::{env, io};
 
 use throng_ops::tls::{self, CA_FILE, Credentials, KEYS_VARIABLE, Loaded, READING_TOKEN_FILE};
 use throng_runtime::tls::operations::{self, Trust};
@@ -25,10 +25,7 @@ pub(crate) fn get(url: &str) -> io::Result<String> {
 fn credentials() -> Loaded {
     let advice = format!("set {KEYS_VARIABLE} to a directory with {CA_FILE} and {READING_TOKEN_FILE}");
     let keys = PathBuf::from(env::var_os(KEYS_VARIABLE).ok_or(advice.as_str())?);
-    let token =
-        fs::read_to_string(keys.join(READING_TOKEN_FILE)).map_err(|error| format!("{advice}: {error}"))?;
-    Ok(Credentials {
-        tls: operations::client(&keys.join(CA_FILE), Trust::AnyMember)?,
-        token: token.trim().to_owned(),
-    })
+    let token = throng_runtime::text::read_value(&keys.join(READING_TOKEN_FILE))
+        .map_err(|error| format!("{advice}: {error}"))?;
+    Ok(Credentials { tls: operations::client(&keys.join(CA_FILE), Trust::AnyMember)?, token })
 }

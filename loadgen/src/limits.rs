@@ -112,6 +112,9 @@ pub(crate) const DELIVERIES_MAX: f64 = 1e9;
 /// Size of a profile's file. The built-in ones have 2 KB.
 pub(crate) const PROFILE_BYTES_MAX: u64 = 64 * 1024;
 
+/// Size of the file with the messages of a fill. It is held in memory twice.
+pub(crate) const FILL_TEXT_BYTES_MAX: u64 = 1 << 30;
+
 /// How long requests wait on average while a search saturates the cluster. Batches are full by then, and no client repeats a
 /// request yet.
 pub(crate) const SATURATED_LATENCY: Duration = Duration::from_millis(500);

@@ -46,6 +46,7 @@ mod scenario;
 mod server;
 mod slo;
 mod timeline;
+mod toml_file;
 mod units;
 
 use std::path::{Path, PathBuf};

@@ -36,6 +36,7 @@ mod route;
 mod sockets;
 mod stream;
 mod tcp;
+pub mod text;
 pub mod tls;
 mod waker;
 pub mod wall_clock;

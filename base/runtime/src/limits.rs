@@ -177,3 +177,6 @@ pub fn wait_until(deadline: Option<Instant>, now: Instant) -> Duration {
 
 /// Hops of followed messages that wait for their reader, 100 kB. It takes them once a second.
 pub const HOPS_MAX: usize = 1024;
+
+/// Largest file of settings, keys or certificates, 4 MiB. A bundle of all public authorities takes 250 kB.
+pub const TEXT_FILE_BYTES_MAX: u64 = 4 << 20;

@@ -29,13 +29,13 @@ pub(super) struct Secret(Key);
 impl Secret {
     pub(super) fn read(path: &Path) -> Result<Self, Failure> {
         let failure = |why: String| Failure::usage(format!("--secret {}: {why}", path.display()));
-        let bytes = std::fs::read(path).map_err(|error| failure(error.to_string()))?;
-        let secret = bytes.trim_ascii();
+        let advice = "create one with `head -c 32 /dev/urandom | base64`";
+        let secret =
+            throng_runtime::text::read_value(path).map_err(|error| failure(format!("{error}; {advice}")))?;
         if secret.len() < SECRET_BYTES_MIN {
-            let advice = "create one with `head -c 32 /dev/urandom | base64`";
             return Err(failure(format!("a secret needs at least {SECRET_BYTES_MIN} bytes; {advice}")));
         }
-        Ok(Self(Key::new(HMAC_SHA256, secret)))
+        Ok(Self(Key::new(HMAC_SHA256, secret.as_bytes())))
     }
 }
 

@@ -12,6 +12,7 @@ use super::sustained::Sustained;
 use super::trial::Trial;
 use crate::exit::Failure;
 use crate::profile::Profile;
+use crate::toml_file;
 
 /// Increased when a key changes its meaning.
 pub(super) const SCHEMA: u32 = 1;
@@ -69,7 +70,7 @@ pub(super) struct Search {
 
 impl Record {
     pub(super) fn read(path: &Path) -> Result<Self, Failure> {
-        let text = std::fs::read_to_string(path).map_err(|error| {
+        let text = throng_runtime::text::read(path).map_err(|error| {
             let how = "throng-loadgen search --profile NAME --target URL --key FILE --ops HOST:PORT --slo OBJECTIVES";
             Failure::usage(format!("{}: {error}; `{how}` measures a cluster and writes this file", path.display()))
         })?;
@@ -83,7 +84,7 @@ impl Record {
 
     fn parse(path: &Path, text: &str) -> Result<Self, Failure> {
         let failure = |why: String| Failure::usage(format!("{}: {why}", path.display()));
-        let record: Self = toml::from_str(text).map_err(|error| failure(error.message().into()))?;
+        let record: Self = toml_file::parse(&path.display().to_string(), text).map_err(Failure::usage)?;
         if record.schema != SCHEMA {
             return Err(failure(format!("it has schema {}, but this version reads {SCHEMA}", record.schema)));
         }

@@ -41,7 +41,7 @@ pub(crate) fn run(path: &Path) -> Result<Exit, Failure> {
 }
 
 fn read(path: &Path) -> anyhow::Result<Plot> {
-    let file: Value = serde_json::from_slice(&std::fs::read(path)?)?;
+    let file: Value = serde_json::from_str(&throng_runtime::text::read(path)?)?;
     ensure!(file["results"]["plot"].is_object(), "it has no results.plot");
     let plot = Plot::deserialize(&file["results"]["plot"])?;
     ensure!((1..=CLASSES.len()).contains(&plot.lines.len()), "a plot has one to three lines");

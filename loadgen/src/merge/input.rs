@@ -1,18 +1,15 @@
 //! Reads the files of `merge`.
 
 use std::fs::File;
-use std::io::Read;
 use std::path::Path;
 
-use anyhow::{Context, ensure};
+use anyhow::Context;
+use throng_runtime::text;
 
 use crate::hlog::{self, Log};
 
 /// Size of a file. The generator writes about 3 KB per second, so this is enough for several days.
 const LOG_BYTES_MAX: u64 = 1 << 30;
-
-/// The byte order marks of UTF-16, in which Windows PowerShell saves the output of a command.
-const UTF_16: [[u8; 2]; 2] = [[0xff, 0xfe], [0xfe, 0xff]];
 
 /// A log, and the name of its file.
 pub(super) struct Input<'a> {
@@ -29,18 +26,9 @@ pub(super) struct Text {
 impl Text {
     pub(super) fn read(path: &Path, notes: &mut Vec<String>) -> anyhow::Result<Self> {
         let name = path.display().to_string();
-        let mut bytes = Vec::new();
-        let size = File::open(path).and_then(|file| file.take(LOG_BYTES_MAX + 1).read_to_end(&mut bytes));
-        ensure!(
-            size.context(name.clone())? as u64 <= LOG_BYTES_MAX,
-            "{name}: the file is larger than {LOG_BYTES_MAX} bytes"
-        );
-        ensure!(
-            !UTF_16.iter().any(|mark| bytes.starts_with(mark)),
-            "{name}: the file is in UTF-16; save it as UTF-8"
-        );
+        let bytes = File::open(path).and_then(|file| text::read_bytes(file, LOG_BYTES_MAX));
         // Only comments can have other characters than ASCII, such as the name of a month.
-        let mut text = String::from_utf8_lossy(&bytes).into_owned();
+        let mut text = text::decode_lossy(&bytes.context(name.clone())?).0.into_owned();
         // A generator that was killed, or whose disk was full, may leave half a line.
         let is_intact = |line: &str| {
             hlog::logs(line).is_ok_and(|logs| logs.iter().all(|log| log.lines[0].histogram(1).is_ok()))

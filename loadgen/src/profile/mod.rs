@@ -12,14 +12,15 @@ mod rules;
 mod workload;
 
 use std::fs::File;
-use std::io::{self, Read};
+use std::io;
 
 use anyhow::anyhow;
 use serde::{Deserialize, Serialize};
-use throng_runtime::out;
+use throng_runtime::{out, text};
 
 use crate::exit::{Exit, Failure};
 use crate::limits::PROFILE_BYTES_MAX;
+use crate::toml_file;
 
 pub(crate) use layout::Layout;
 pub(crate) use mix::Mix;
@@ -152,14 +153,16 @@ impl Profile {
     fn read(source: &str) -> anyhow::Result<Self> {
         let text = match built_in(source) {
             Some(text) => text.to_owned(),
-            None => read_file(source).map_err(|error| match error.kind() {
-                io::ErrorKind::NotFound => {
-                    anyhow!("{source} is neither a file nor a built-in profile ({})", built_in_names())
-                }
-                _ => anyhow!("{source}: {error}"),
-            })?,
+            None => File::open(source).and_then(|file| text::read_from(file, PROFILE_BYTES_MAX)).map_err(
+                |error| match error.kind() {
+                    io::ErrorKind::NotFound => {
+                        anyhow!("{source} is neither a file nor a built-in profile ({})", built_in_names())
+                    }
+                    _ => anyhow!("{source}: {error}"),
+                },
+            )?,
         };
-        toml::from_str(&text).map_err(|error| anyhow!(explain(source, &text, &error)))
+        toml_file::parse(source, &text)
     }
 }
 
@@ -169,24 +172,4 @@ fn built_in(name: &str) -> Option<&'static str> {
 
 fn built_in_names() -> String {
     BUILT_IN.map(|(name, _)| name).join(", ")
-}
-
-fn read_file(path: &str) -> io::Result<String> {
-    let mut text = String::new();
-    File::open(path)?.take(PROFILE_BYTES_MAX + 1).read_to_string(&mut text)?;
-    if text.len() as u64 > PROFILE_BYTES_MAX {
-        return Err(io::Error::other(format!("a profile may have at most {PROFILE_BYTES_MAX} bytes")));
-    }
-    Ok(text)
-}
-
-/// Puts a parser's error on one line. It quotes the line of the file, because a message about a value lacks the key.
-fn explain(source: &str, text: &str, error: &toml::de::Error) -> String {
-    let message = error.message().trim().replace('\n', ", ").replace(" field `", " key `");
-    // A key that is missing at the top level has no line.
-    let at = error.span().map(|span| span.start).filter(|at| *at > 0 || !message.starts_with("missing key"));
-    let Some(at) = at else { return format!("{source}: {message}") };
-    let number = text.bytes().take(at).filter(|byte| *byte == b'\n').count();
-    let line = text.lines().nth(number).and_then(|line| line.split('#').next()).unwrap_or_default().trim();
-    format!("{source}, line {} ({line}): {message}", number + 1)
 }

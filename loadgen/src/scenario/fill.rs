@@ -5,18 +5,20 @@
 //! one side, writes their messages, and leaves.
 
 use std::collections::HashMap;
+use std::fs::File;
 use std::time::Duration;
 
 use bytes::Bytes;
 use throng_base::{Instant, Rng};
 use throng_client_core::{ClientEvent, Config};
+use throng_runtime::text;
 use throng_wire::frame::{Answer, Op, Open};
 
 use super::cli::FillArgs;
 use super::driver::{Driver, Task};
 use crate::exit::{Exit, Failure};
 use crate::fleet::SessionNo;
-use crate::limits::{FILL_SENDS_MAX, FILL_SESSIONS_MAX};
+use crate::limits::{FILL_SENDS_MAX, FILL_SESSIONS_MAX, FILL_TEXT_BYTES_MAX};
 use crate::print::outln;
 use crate::profile::Past;
 use crate::report::Report;
@@ -49,8 +51,9 @@ pub(super) fn run(args: &FillArgs) -> Result<Exit, Failure> {
     let past = Past { name, users: args.users, chats: args.chats };
     past.check().map_err(Failure::usage)?;
     let unusable = |why: String| Failure::usage(format!("--text {}: {why}", args.text.display()));
-    let text = std::fs::read_to_string(&args.text).map_err(|error| unusable(error.to_string()))?;
-    let lines = text.lines().filter(|line| !line.is_empty()).map(|line| Bytes::from(line.to_owned()));
+    let text = File::open(&args.text).and_then(|file| text::read_from(file, FILL_TEXT_BYTES_MAX));
+    let text = text.map_err(|error| unusable(error.to_string()))?;
+    let lines = text.lines().filter(|line| !line.trim().is_empty()).map(|line| Bytes::from(line.to_owned()));
     let lines: Vec<Bytes> = lines.collect();
     if lines.is_empty() {
         return Err(unusable("it is empty".into()));

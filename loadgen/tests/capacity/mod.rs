@@ -209,3 +209,16 @@ fn doctor_names_limits_with_their_remedies() {
     assert_contains(&text, &["LIMIT  descriptors", "ulimit -n 100000000064", "LIMIT  memory"]);
     assert_contains(&end(&mut Process::loadgen(&["doctor", "--sessions", "10"])).1, &["ok     descriptors"]);
 }
+
+#[test]
+fn a_claim_may_be_in_utf_16_and_a_mistake_in_it_names_the_line_and_the_key() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let file = dir.path().join("claim.toml");
+    let plan = |claim: &str| {
+        let wide = Vec::from_iter(format!("\u{feff}{claim}").encode_utf16().flat_map(u16::to_le_bytes));
+        fs::write(&file, wide).expect("written");
+        end(&mut Process::loadgen(&["plan", "--users", "2M", "--from", file.to_str().expect("text")]))
+    };
+    assert_eq!(plan(CLAIM).0, 0);
+    assert_contains(&plan("\nschema = 'one'").1, &["claim.toml, line 2 (schema = 'one')"]);
+}

@@ -46,6 +46,7 @@ fn an_invalid_profile_gets_one_sentence_with_file_and_key() {
         ("page =", "pages =", "unknown key `pages`"),
         ("peak_factor = 2.0", "", "mine.toml: missing key `peak_factor`"),
         ("sessions = 2000", "sessions = -1", "(sessions = -1)"),
+        ("sessions = 2000", "sessions =\u{a0}2000", "U+00A0"),
         ("[reads]", "[reads", "([reads)"),
         ("think_time = 60.0", "think_time = 0", "think_time must be from"),
         ("think_time = 60.0", "think_time = nan", "think_time must be from"),
@@ -67,7 +68,7 @@ fn an_invalid_profile_gets_one_sentence_with_file_and_key() {
         fs::write(&file, original.replace(from, to)).expect("written");
         assert_refused(&[path], &[path, words]);
     }
-    assert_refused(&["/dev/zero"], &["/dev/zero", "at most"]);
+    assert_refused(&["/dev/zero"], &["/dev/zero", "larger than"]);
     assert_refused(&["ofice"], &["ofice", "messenger, office, game"]);
     assert_refused(&["game", "--sessions", "100"], &["game: groups.size = 500"]);
     assert_refused(&["game", "--read-ratio", "NaN"], &["--read-ratio must be from"]);

@@ -6,7 +6,6 @@
 //!   keys/gateway.pem, gateway-key.pem     for processes with only the gateway role
 //! ```
 
-use std::fs;
 use std::path::Path;
 use std::time::Duration;
 
@@ -106,7 +105,7 @@ fn authority(keys: &Path, cluster: [u8; 16]) -> Result<Issuer<'static, KeyPair>,
     if path.exists() && key_path.exists() {
         let unusable =
             |e: &dyn std::fmt::Display| Failure::runtime(format!("cannot use {}", key_path.display()), e);
-        let pem = fs::read_to_string(&key_path).map_err(|e| unusable(&e))?;
+        let pem = throng_runtime::text::read(&key_path).map_err(|e| unusable(&e))?;
         let key = KeyPair::from_pem(&pem).map_err(|e| unusable(&e))?;
         // Otherwise good certificates would be replaced by ones that no member accepts.
         let id = ClusterId(cluster).to_string();
@@ -181,6 +180,8 @@ fn replace(path: &Path, text: &str) -> Result<(), Failure> {
 
 #[cfg(test)]
 mod tests {
+    use std::fs;
+
     use throng_runtime::tls::PeerTls;
 
     use super::*;

@@ -1,7 +1,6 @@
 //! The description of a local cluster, by which commands find its nodes.
 
 use std::collections::BTreeSet;
-use std::fs;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
@@ -75,7 +74,7 @@ pub(crate) fn load(path: &Path) -> Result<Option<LocalCluster>, Failure> {
     }
     let unreadable =
         |e: &dyn std::fmt::Display| Failure::runtime(format!("cannot use {}", path.display()), e);
-    let text = fs::read_to_string(path).map_err(|e| unreadable(&e))?;
+    let text = throng_runtime::text::read(path).map_err(|e| unreadable(&e))?;
     serde_json::from_str(&text).map(Some).map_err(|e| unreadable(&e))
 }
 

@@ -102,7 +102,7 @@ pub(crate) fn run(args: &ServeArgs, chat_app: StaticFiles) -> Result<(), Failure
     }
     raise_nofile_limit(); // sessions need file descriptors
     let (given, file) = loaded?;
-    let mut config = Config::resolve(args, file)?;
+    let mut config = Config::resolve(args, file).map_err(|failure| given.locate(failure))?;
     logging::set_level(&config.log_level);
     if !config.latency.is_recorded {
         services::latencies().switch_off();

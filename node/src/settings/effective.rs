@@ -14,7 +14,8 @@ use crate::error::Failure;
 /// [`Failure::Config`] with the first wrong one.
 pub(crate) fn load(args: &ServeArgs) -> Result<(Given, Config), Failure> {
     let (given, file) = Given::load::<File>(args)?;
-    Ok((given, Config::resolve(args, file)?))
+    let config = Config::resolve(args, file).map_err(|failure| given.locate(failure))?;
+    Ok((given, config))
 }
 
 /// Returns the given settings, and the main defaults: above all those that depend on the machine or on other settings.

@@ -51,7 +51,7 @@ fn a_closed_server_says_how_to_create_the_first_account_and_logs_no_password() {
     let mut add = rig::program();
     add.args(["user", "add", "bob", "--password-stdin", "--display-name", "Bob Smith"])
         .args(hint.split_whitespace());
-    assert!(!rig::chat(&mut add, PASSWORD).contains(PASSWORD));
+    assert!(!rig::chat(&mut add, &format!("\u{feff}\r\n{PASSWORD} \r")).contains(PASSWORD));
     assert_eq!(enter(&server, "/v1/login", "bob", PASSWORD).1["profile"]["display_name"], "Bob Smith");
     assert_refused(&node.operate(&["user", "add", "Bob"]), 1, &["taken"]);
     assert_refused(&node.operate(&["user", "add", "carol", "--password-stdin"]), 1, &["password"]);

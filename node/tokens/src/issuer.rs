@@ -35,6 +35,14 @@ pub(crate) struct Issuer {
 }
 
 impl IssuerSettings {
+    /// Reads the keys as a start does.
+    ///
+    /// # Errors
+    /// The file cannot be read or has no suitable key.
+    pub fn check(&self) -> Result<(), Error> {
+        Issuer::read(self).map(drop)
+    }
+
     /// Replaces the file of keys in one step.
     ///
     /// # Errors
@@ -56,7 +64,8 @@ impl Issuer {
     pub(crate) fn read(settings: &IssuerSettings) -> Result<Self, Error> {
         let IssuerSettings { issuer, audience, keys: path, url, device, accept_id_tokens, tenant } =
             settings.clone();
-        let keys = fs::read(&path).map_err(KeySetError::from).and_then(|set| jwk::read_set(&set));
+        let keys = throng_runtime::text::read(&path).map_err(KeySetError::from);
+        let keys = keys.and_then(|set| jwk::read_set(set.as_bytes()));
         let keys = if url.is_some() { Ok(keys.unwrap_or_default()) } else { keys };
         let keys = keys.map_err(|error| Error::IssuerKeys { issuer: issuer.clone(), path, error })?;
         Ok(Self {

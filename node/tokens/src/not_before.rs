@@ -38,7 +38,7 @@ pub fn write(keys: &Path) -> Result<(), Error> {
 /// The file cannot be read or has no number.
 pub fn read(keys: &Path) -> Result<u64, Error> {
     let path = keys.join(FILE);
-    match fs::read_to_string(&path).map(|text| text.trim().parse::<u64>()) {
+    match throng_runtime::text::read_value(&path).map(|text| text.parse::<u64>()) {
         Ok(Ok(seconds)) => Ok(seconds),
         Ok(Err(error)) => Err(Error::NotBefore(path, error)),
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(0),

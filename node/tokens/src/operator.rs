@@ -3,7 +3,6 @@
 //! Requests that change the node or read its messages need the token in `keys/ops.token`. The node creates that file at
 //! its first start, and commands on the same machine read it. Status and metrics need at most the [`reading_token`].
 
-use std::fs;
 use std::path::Path;
 
 use ring::hmac;
@@ -41,7 +40,7 @@ fn hex(bytes: &[u8]) -> String {
 
 /// Reads the token in a file.
 pub fn read(path: &Path) -> Result<String, Error> {
-    let text = fs::read_to_string(path).map_err(|e| Error::file("read", path, e))?;
+    let text = throng_runtime::text::read(path).map_err(|e| Error::file("read", path, e))?;
     let token = text.trim();
     if !(TOKEN_MIN..=TOKEN_MAX).contains(&token.len()) || !token.bytes().all(|byte| byte.is_ascii_graphic()) {
         return Err(Error::OperatorToken(path.to_owned()));
@@ -51,6 +50,7 @@ pub fn read(path: &Path) -> Result<String, Error> {
 
 #[cfg(test)]
 mod tests {
+    use std::fs;
     use std::os::unix::fs::PermissionsExt;
 
     use super::*;

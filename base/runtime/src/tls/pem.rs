@@ -1,18 +1,22 @@
 //! Reads certificates and keys from PEM files (RFC 7468), and says what is wrong with a file that has none.
 
+use std::fs::File;
 use std::path::Path;
 
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
+
+use crate::limits::TEXT_FILE_BYTES_MAX;
+use crate::text;
 
 /// Why a file cannot be used. The text does not name the file.
 #[derive(Debug, thiserror::Error)]
 pub enum PemError {
     #[error("{0}")]
     Unreadable(std::io::Error),
-    #[error("it is in UTF-16; save it as UTF-8")]
-    Utf16,
-    #[error("it has no line that begins with -----BEGIN; convert DER or PKCS #12 to PEM with openssl")]
+    #[error(
+        "it has no line that begins with -----BEGIN; convert DER or PKCS #12 to PEM with openssl, and save it as UTF-8"
+    )]
     NotPem,
     #[error("it is truncated or damaged")]
     Damaged,
@@ -47,13 +51,10 @@ pub fn private_key(file: &Path) -> Result<PrivateKeyDer<'static>, PemError> {
     })
 }
 
-/// Editors on Windows write a byte order mark. In a chain that was joined from such files, each certificate has one.
+/// Comments may be in any encoding. In a chain that was joined from files of Windows, each certificate has a byte order mark.
 fn read(file: &Path) -> Result<String, PemError> {
-    let bytes = std::fs::read(file).map_err(PemError::Unreadable)?;
-    if let [0xff, 0xfe, ..] | [0xfe, 0xff, ..] = bytes[..] {
-        return Err(PemError::Utf16);
-    }
-    let text = String::from_utf8_lossy(&bytes).replace('\u{feff}', "");
+    let bytes = File::open(file).and_then(|file| text::read_bytes(file, TEXT_FILE_BYTES_MAX));
+    let text = text::decode_lossy(&bytes.map_err(PemError::Unreadable)?).0.replace('\u{feff}', "");
     if text.contains("-----BEGIN") { Ok(text) } else { Err(PemError::NotPem) }
 }
 
@@ -76,11 +77,12 @@ mod tests {
         let all = file(["CERTIFICATE", "CERTIFICATE", "PRIVATE KEY"].map(section).concat());
         assert_eq!(certificates(&all).expect("a chain").len(), 2);
         private_key(&all).expect("a key");
+        let wide = file(Vec::from_iter(section("CERTIFICATE").encode_utf16().flat_map(u16::to_le_bytes)));
+        assert_eq!(certificates(&wide).expect("UTF-16").len(), 1);
     }
 
     #[test]
     fn each_fault_is_named() {
-        assert!(matches!(certificates(&file(b"\xff\xfe-\0")), Err(PemError::Utf16)));
         assert!(matches!(certificates(&file(b"\x30\x82")), Err(PemError::NotPem)));
         assert!(matches!(certificates(&file(&section("CERTIFICATE")[..36])), Err(PemError::Damaged)));
         assert!(matches!(certificates(&file(section("CERTIFICATE REQUEST"))), Err(PemError::NoCertificate)));

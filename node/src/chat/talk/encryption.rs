@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::io::{Write, stdin, stdout};
+use std::io::{IsTerminal, Write, stdin, stdout};
 
 use throng_client::Client;
 use throng_client::api::Api;
 use throng_client::encryption::{
     Access, Decrypted, Encryption, Error, FileVault, ReaderChange, RecoveryKey, Standing, Unreadable,
 };
+use throng_runtime::limits::TEXT_FILE_BYTES_MAX;
 use throng_runtime::{errln, outln, unix_millis};
 use throng_wire::event::Membership;
 use throng_wire::{ChannelId, Code, Content, Event, EventChange, EventKind, Seq, Tenant, UserId};
@@ -38,7 +39,11 @@ pub(crate) fn keys(args: &KeysArgs) -> Result<(), Failure> {
     let mut line = String::new();
     if args.recover {
         errln!("throng: enter the recovery key");
-        stdin().read_line(&mut line).map_err(|e| failed("cannot read the input", &e))?;
+        let read = match stdin().is_terminal() {
+            true => stdin().read_line(&mut line).map(|_| line),
+            false => throng_runtime::text::read_from(stdin(), TEXT_FILE_BYTES_MAX),
+        };
+        line = read.map_err(|e| failed("cannot read the input", &e))?;
     }
     block_on(async {
         let (connection, mut names) = sign_in(&args.connect, Use::Send).await?;
@@ -50,7 +55,7 @@ pub(crate) fn keys(args: &KeysArgs) -> Result<(), Failure> {
         let failure = |error| not_enrolled(&args.connect, &error);
         match device.standing().await.map_err(failure)? {
             _ if args.recover => {
-                let key: RecoveryKey = line.parse().map_err(failure)?;
+                let key: RecoveryKey = line.trim().parse().map_err(failure)?;
                 match args.replace {
                     true => device.take_back(&key, DEVICE_NAME).await.map_err(failure)?,
                     false => device.recover(&key, DEVICE_NAME).await.map_err(failure)?,

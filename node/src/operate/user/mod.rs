@@ -3,7 +3,7 @@
 
 mod admin;
 
-use std::io::{self, BufRead, IsTerminal, Read};
+use std::io::{self, IsTerminal};
 use std::time::Duration;
 
 use throng_ops::users::{UserOrder, Who};
@@ -18,8 +18,8 @@ use crate::random::random_id;
 /// Time limit for a request. It covers a hash, the database, and a shard that elects a leader.
 const TIMEOUT: Duration = Duration::from_secs(90);
 
-/// Bytes that are read for a password: more than the longest one has.
-const LINE_MAX: u64 = 2_048;
+/// Size of the input whose first line is a password, which is far shorter.
+const INPUT_BYTES_MAX: u64 = 64 << 10;
 
 /// Sends the request and prints the answer.
 ///
@@ -78,10 +78,9 @@ fn read_password() -> Result<String, Failure> {
             "--password-stdin needs a pipe or a file: a terminal would show it".into(),
         ));
     }
-    let mut line = String::new();
-    let read = io::stdin().lock().take(LINE_MAX).read_line(&mut line);
-    read.map_err(|error| Failure::runtime("cannot read the password", error))?;
-    Ok(line.trim_end_matches(['\r', '\n']).to_owned())
+    let input = throng_runtime::text::read_from(io::stdin().lock(), INPUT_BYTES_MAX);
+    let input = input.map_err(|error| Failure::runtime("cannot read the password", error))?;
+    Ok(input.trim_start().lines().next().unwrap_or_default().trim_end().to_owned())
 }
 
 /// Returns 80 random bits, in four groups of characters that cannot be confused.

@@ -1,18 +1,15 @@
 //! Settings from `THRONG_<SECTION>__<KEY>`, and from the file that the same name with `__FILE` points to.
 
 use std::ffi::OsString;
-use std::io::{self, Read};
 use std::path::Path;
 
+use throng_runtime::text;
 use toml::Value;
 
 use super::tree::{documented, get, leaves};
 use crate::error::Failure;
 
 const PREFIX: &str = "THRONG_";
-
-/// Largest file with the value of a setting, bytes. An RSA key takes a few thousand.
-const FILE_BYTES_MAX: u64 = 1 << 20;
 
 /// A variable that names a setting.
 pub(super) struct Variable {
@@ -42,7 +39,7 @@ pub(super) fn read(all: impl Iterator<Item = (OsString, OsString)>) -> Result<Ve
         let Some((path, is_from_file)) = path_of(&name, &known) else { continue };
         let text = match is_from_file {
             // The error omits the path, because the variable may hold the secret itself by mistake.
-            true => read_file(Path::new(&value))
+            true => text::read_value(Path::new(&value))
                 .map_err(|e| format!("cannot read the file that {name} names: {e}")),
             false => value.into_string().map_err(|_| format!("{name} is not UTF-8")),
         };
@@ -89,13 +86,4 @@ pub(crate) fn near_misses() -> Vec<String> {
         Some(format!("{name} is not a setting and is ignored; did you mean {meant}?"))
     };
     ignored.filter_map(sentence).collect()
-}
-
-fn read_file(path: &Path) -> io::Result<String> {
-    let mut text = String::new();
-    if std::fs::File::open(path)?.take(FILE_BYTES_MAX + 1).read_to_string(&mut text)? as u64 > FILE_BYTES_MAX
-    {
-        return Err(io::Error::other("it is larger than 1 MiB"));
-    }
-    Ok(text.trim_end_matches(['\r', '\n']).to_owned())
 }

@@ -13,6 +13,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use serde::de::DeserializeOwned;
+use throng_runtime::text;
 use toml::de::{DeTable, DeValue};
 use toml::{Table, Value};
 
@@ -21,6 +22,9 @@ use self::secrets::HIDDEN;
 pub(crate) use self::tree::{DEFAULT_FILE, is_within};
 use crate::cli::ServeArgs;
 use crate::error::Failure;
+
+/// The origin of a setting from the command line.
+const FLAG: &str = "flag";
 
 /// Where a setting comes from.
 #[derive(Clone)]
@@ -60,7 +64,7 @@ impl Given {
         }
         let typed = given.apply(environment::read(std::env::vars_os())?)?;
         for (path, value) in flags::of(args) {
-            given.set(path, value, Origin::Named("flag".into()));
+            given.set(path, value, Origin::Named(FLAG.into()));
         }
         // An error about a file quotes its path.
         let is_key = |value: &Value| value.as_str().is_some_and(|text| text.contains("PRIVATE KEY"));
@@ -73,16 +77,20 @@ impl Given {
     }
 
     fn read(&mut self, file: &Path) -> Result<(), Failure> {
-        let text = std::fs::read_to_string(file)
+        let text = text::read(file)
             .map_err(|error| Failure::Config(format!("cannot read {}: {error}", file.display())))?;
         let ends: Vec<_> = text.match_indices('\n').map(|(at, _)| at).collect();
         let place =
             |at: usize| format!("{}, line {}", file.display(), ends.partition_point(|end| *end < at) + 1);
         let malformed = |error: toml::de::Error| {
+            let at = error.span().map_or(0, |span| span.start);
+            let (_, line) = text::line_at(&text, at);
+            let key = known_key(line).map(|key| format!(" in {key}")).unwrap_or_default();
             Failure::Config(format!(
-                "{}: {}",
-                place(error.span().map_or(0, |span| span.start)),
-                one_line(&error)
+                "{}: {}{key}{}",
+                place(at),
+                one_line(&error),
+                text::hint_at_lookalike(line)
             ))
         };
         self.tree = Value::Table(text.parse().map_err(malformed)?);
@@ -197,6 +205,22 @@ impl Given {
         Failure::Config(format!("{}: {sentence}", origin.map_or("settings", Origin::name)))
     }
 
+    /// Adds the origin of a setting to a refusal that begins with its name.
+    pub(crate) fn locate(&self, failure: Failure) -> Failure {
+        let Failure::Config(sentence) = &failure else { return failure };
+        // A refusal begins with "section.key", "section: key", "key" or "section:".
+        let joined = sentence.replacen(": ", ".", 1);
+        let [full, first] = [&joined, sentence].map(|text| text.split([' ', ':']).next().unwrap_or_default());
+        let latest = |is_meant: &dyn Fn(&str) -> bool| self.origins.iter().rfind(|(path, _)| is_meant(path));
+        let found = latest(&|path| path == full)
+            .or_else(|| latest(&|path| path == first))
+            .or_else(|| latest(&|path| path.split_once('.').is_some_and(|(_, key)| key == first)));
+        match found.map(|(_, origin)| origin.name()).filter(|origin| *origin != FLAG) {
+            Some(origin) => Failure::Config(format!("{sentence} ({origin})")),
+            None => failure,
+        }
+    }
+
     /// Returns a line for each setting, with its origin and without secrets. `defaults` are shown unless they are given.
     pub(crate) fn show(&self, defaults: impl IntoIterator<Item = (&'static str, Value)>) -> String {
         let mut all = self.clone();
@@ -235,6 +259,13 @@ impl Given {
         }
         updated
     }
+}
+
+/// Returns the key of a line if a setting has that name. Any other text may be a secret that was pasted there.
+fn known_key(line: &str) -> Option<&str> {
+    let key = line.split_once('=')?.0.trim();
+    let is_named = |path: &str| path == key || path.ends_with(&format!(".{key}"));
+    tree::leaves(&tree::documented()).iter().any(|(path, _)| is_named(path)).then_some(key)
 }
 
 fn one_line(error: &toml::de::Error) -> String {

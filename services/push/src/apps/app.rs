@@ -4,7 +4,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
-use std::{fmt, fs, io};
+use std::{fmt, io};
 
 use bytes::Bytes;
 use http_body_util::Full;
@@ -82,7 +82,8 @@ impl App {
             }
         };
         let failed = |why: String| io::Error::other(format!("push.{setting}: {}: {why}", path.display()));
-        let bytes = fs::read(path).map_err(|error| failed(error.to_string()))?;
+        let bytes =
+            throng_runtime::text::read_value(path).map_err(|error| failed(error.to_string()))?.into_bytes();
         let provider = match settings {
             AppSettings::Apns(apns) => {
                 ApnsKey::read(&bytes).map(|key| Provider::Apns(apns.clone(), key.into()))
