@@ -4,6 +4,7 @@ mod commands;
 mod ownership;
 mod postgres;
 mod servers;
+mod trust;
 
 use std::fs;
 use std::io::Write;
