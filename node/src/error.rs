@@ -6,11 +6,11 @@ use std::fmt;
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum Failure {
     /// A setting or argument is wrong (exit 2).
-    #[error("configuration: {0}")]
+    #[error("configuration: {}", without_passwords(.0))]
     Config(String),
     /// Something the command needs is unavailable or unsuitable, such as a port in use, the data directory of another
     /// cluster or a server that does not answer (exit 1).
-    #[error("{0}")]
+    #[error("{}", without_passwords(.0))]
     Runtime(String),
     /// The node answers but is not ready for clients, or the cluster has not settled (exit 3).
     #[error("{0}")]
@@ -34,6 +34,24 @@ impl Failure {
             Self::NotReady(_) => 3,
         }
     }
+}
+
+/// Hides the credentials of the URLs in a message, which ends up in the logs of services and timers.
+fn without_passwords(message: &str) -> String {
+    let hide = |word: &str| {
+        let (shown, hidden) = match word.split_once("password=") {
+            Some((before, _)) => (before, "password=(hidden)"),
+            None => (word, ""),
+        };
+        let parts =
+            shown.split_once("://").and_then(|(scheme, rest)| Some((scheme, rest.rsplit_once('@')?.1)));
+        match parts {
+            Some((scheme, place)) => format!("{scheme}://(hidden)@{place}{hidden}"),
+            None => format!("{shown}{hidden}"),
+        }
+    };
+    let line = |line: &str| line.split(' ').map(hide).collect::<Vec<_>>().join(" ");
+    message.split('\n').map(line).collect::<Vec<_>>().join("\n")
 }
 
 impl From<throng_ops::Error> for Failure {

@@ -62,9 +62,12 @@ pub(crate) fn parse() -> (Command, OperatorArgs) {
 
 /// Keeps a refused URL with a password out of the message, which ends up in the logs of timers and jobs.
 fn without_credentials(mut error: clap::Error) -> clap::Error {
-    let value = error.get(ContextKind::InvalidValue).map(ToString::to_string).unwrap_or_default();
-    if value.contains("://") && value.contains('@') {
-        error.insert(ContextKind::InvalidValue, ContextValue::String("(hidden)".into()));
+    for kind in [ContextKind::InvalidValue, ContextKind::InvalidArg, ContextKind::InvalidSubcommand] {
+        let value = error.get(kind).map(ToString::to_string).unwrap_or_default();
+        if (value.contains("://") && value.contains(['@', '?'])) || value.contains("password=") {
+            error.insert(kind, ContextValue::String("(hidden)".into()));
+            error.remove(ContextKind::Suggested); // it would repeat the value
+        }
     }
     error
 }
