@@ -117,7 +117,7 @@ fn run(command: Command, chat_app: StaticFiles) -> Result<(), Failure> {
         Command::Manuals { dir } => manuals::run(&dir),
         Command::ConvertPhoto => throng_photo::run().map_err(|error| Failure::Runtime(error.to_string())),
         Command::Demo => demo::run(),
-        Command::Config { command } => config::run(command, serve::roles::router::check_data),
+        Command::Config { command } => config::run(command, serve::roles::check::run),
         Command::Metrics => {
             out!("{}", throng_observability::metrics::reference());
             Ok(())

@@ -1,6 +1,7 @@
 //! Settings from the file, the environment and secret files, and reloading them.
 
 mod reload;
+pub(crate) mod saved;
 
 use std::fs;
 

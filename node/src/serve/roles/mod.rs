@@ -3,6 +3,7 @@
 pub(super) mod absent;
 mod access;
 pub(crate) mod acme;
+pub(crate) mod check;
 pub(crate) mod claim;
 pub(crate) mod discovery;
 pub(crate) mod drain;

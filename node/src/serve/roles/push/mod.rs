@@ -92,7 +92,7 @@ impl Credentials {
     }
 }
 
-fn existing_key(keys: &Path) -> Result<VapidKey, Failure> {
+pub(super) fn existing_key(keys: &Path) -> Result<VapidKey, Failure> {
     let path = keys.join(PUSH_KEY_FILE);
     let lack =
         || Failure::Config(format!("{} is missing; copy it from a node with a router", path.display()));
