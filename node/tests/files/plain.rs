@@ -7,8 +7,9 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
-use super::{Chat, reply};
+use super::{Chat, reply, request};
 use crate::rig::PATIENCE;
+use crate::settings::saved::as_saved;
 
 impl Chat {
     /// Runs curl as Alice in the chat's directory, with the file `report 1.bin` as its input.
@@ -68,4 +69,18 @@ fn chunks_that_are_cut_off_or_too_many_are_not_a_file() {
     assert_eq!(send(1, b"0\r\n\r\n"), 201);
     assert_eq!(send(1, b"broken\r\n"), 429);
     assert_eq!(send(32, b"1\r\nx"), 413);
+}
+
+#[test]
+fn a_json_file_is_a_body_however_it_was_saved() {
+    let chat = Chat::start();
+    let start = format!("POST {}/messages", chat.channel);
+    let post = |kind: &str, body: &[u8]| request(&chat.node, &chat.alice.token, &start, &[kind], body);
+    let json = "Content-Type: application/json";
+    for body in as_saved(r#"{"text": "Grüße"}"#) {
+        post(json, &body).json(201);
+    }
+    let refusal = post(json, b"{\"text\": \"Gr\xfc\xdfe\"}").json(400).to_string();
+    assert!(refusal.contains("line 1 is not valid UTF-8"), "{refusal}");
+    assert_eq!(post("Content-Type: image/png", b"\x89PNG").status, 415);
 }

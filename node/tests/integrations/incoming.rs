@@ -78,7 +78,10 @@ fn what_scripts_post_arrives_and_mentions_those_whom_the_group_allows() {
     for (body, text) in [
         ("{\"text\": \"two\n\tlines\"}", "two\n\tlines"),
         ("payload=%7B%22text%22:%22a%0Ab%22%7D", "a\nb"),
-        ("payload=%7B%22text%22:%22Gr%FC%DFe+%2B%22%7D", "Grüße +"),
+        (
+            "payload=%7B%22text%22:%22Gr%FC%DFe+%2B%22%7D",
+            "Gr\u{fffd}\u{fffd}e +\n\n_Some characters were lost. Send this webhook UTF-8._",
+        ),
         (r#"payload={"text": "tests & docs"}"#, "tests & docs"),
         (r#"payload={"text": "C++ at 90%25"}"#, "C++ at 90%25"),
         (form, "a form"),

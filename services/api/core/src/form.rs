@@ -62,25 +62,6 @@ fn decoded<'a>(head: &str, value: &'a [u8]) -> Option<Cow<'a, [u8]>> {
     }
 }
 
-/// Reads UTF-8, or else Windows-1252, which older programs on Windows send. A text with some valid UTF-8 beyond ASCII is only damaged.
-/// Windows PowerShell writes files in UTF-16 with a byte order mark.
-pub fn text(bytes: &[u8]) -> Cow<'_, str> {
-    if let Some(units) = bytes.strip_prefix(b"\xff\xfe") {
-        let units = Vec::from_iter(units.as_chunks().0.iter().copied().map(u16::from_le_bytes));
-        return String::from_utf16_lossy(&units).into();
-    }
-    match !bytes.is_ascii() && bytes.utf8_chunks().all(|chunk| chunk.valid().is_ascii()) {
-        true => bytes.iter().copied().map(of_windows).collect(),
-        false => String::from_utf8_lossy(bytes),
-    }
-}
-
-/// Windows-1252 differs from Latin-1 in 32 bytes, of which five mean nothing.
-fn of_windows(byte: u8) -> char {
-    let differing = "€�‚ƒ„…†‡ˆ‰Š‹Œ�Ž��‘’“”•–—˜™š›œ�žŸ";
-    byte.checked_sub(0x80).and_then(|at| differing.chars().nth(at.into())).unwrap_or(byte.into())
-}
-
 /// .NET writes `filename*` (RFC 8187). Other programs may percent-encode `filename` (RFC 7578 §4.2), and browsers do so for `"`.
 fn file_name(head: &str) -> Option<String> {
     let extended =
@@ -163,13 +144,6 @@ mod tests {
                 Some(name)
             );
         }
-    }
-
-    #[test]
-    fn latin_1_is_told_from_damaged_utf_8() {
-        assert_eq!([text(b"Gr\xfc\xdfe"), text(b"Gr\xc3\xbc\xc3")], ["Grüße", "Grü\u{fffd}"]);
-        assert_eq!(text(b"\x935 \x80\x94 \x9f\xa3"), "“5 €” Ÿ£");
-        assert_eq!(text(b"\xff\xfeG\0r\0\xfc\0"), "Grü");
     }
 
     #[test]

@@ -38,10 +38,21 @@ impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for Json<T> {
     type Rejection = Problem;
 
     async fn from_request(request: Request, state: &S) -> Result<Self, Problem> {
-        match axum::Json::<T>::from_request(request, state).await {
-            Ok(axum::Json(body)) => Ok(Self(body)),
-            Err(rejection) => Err(refuse_body(&rejection)),
+        // The framework checks the content type only as a part of parsing, so it gets a request without the body.
+        let mut head = Request::new(Body::empty());
+        let kind = request.headers().get(header::CONTENT_TYPE).cloned();
+        head.headers_mut().extend(kind.map(|kind| (header::CONTENT_TYPE, kind)));
+        if let Err(rejection @ JsonRejection::MissingJsonContentType(_)) =
+            axum::Json::<()>::from_request(head, state).await
+        {
+            return Err(refuse_body(&rejection));
         }
+        let bytes =
+            Bytes::from_request(request, state).await.map_err(|rejection| refuse_body(&rejection.into()))?;
+        let text = throng_runtime::text::decode(&bytes)
+            .map_err(|why| Problem::new(Code::PROTOCOL, format!("The body is not JSON: {why}.")))?;
+        let parsed = axum::Json::<T>::from_bytes(text.as_bytes());
+        parsed.map(|axum::Json(body)| Self(body)).map_err(|rejection| refuse_body(&rejection))
     }
 }
 

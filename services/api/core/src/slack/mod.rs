@@ -4,6 +4,8 @@
 mod mentions;
 mod mrkdwn;
 
+use std::collections::BTreeSet;
+
 use serde_json::{Value, json};
 
 pub use self::mentions::Mention;
@@ -19,17 +21,27 @@ pub struct Message {
     pub mentions: Vec<Mention>,
 }
 
+impl Message {
+    /// Adds a remark of the server as the last paragraph.
+    #[must_use]
+    pub fn with_note(self, note: &str) -> Self {
+        let note = format!("\n\n_{note}_");
+        Self { text: cut(self.text, POSTED_TEXT_BYTES_MAX - note.len()) + &note, ..self }
+    }
+}
+
 /// Returns the message with up to `names_max` mentions by name, or `None` if the payload has nothing to show.
 pub fn render(payload: &Value, names_max: usize) -> Option<Message> {
     let mut payload = normalised(unwrapped(payload).as_ref().unwrap_or(payload))?;
     let [own, own_blocks, attachments] = ["text", "blocks", "attachments"].map(|name| payload[name].take());
     let has_markup = payload["mrkdwn"] != false;
-    let own = if has_markup { text(&own) } else { escaped(own.as_str().unwrap_or_default()) };
-    // Next to blocks, `text` is only for notifications, unless one of the blocks cannot be shown.
-    let shown =
-        Vec::from_iter(items(&own_blocks).filter(|it| it["type"] != "divider" && it["type"] != "actions"));
-    let needs_own = shown.is_empty() || shown.iter().any(|it| block(it).is_empty());
-    let main = join(needs_own.then(|| own.clone()).into_iter().chain(items(&own_blocks).map(block)), "\n");
+    let own = match own.as_str() {
+        Some(own) if !has_markup => escaped(own),
+        _ => any_text(&own),
+    };
+    // Slack shows `text` only in notifications if there are blocks. Here, notifications are made from the message.
+    let shown = join(items(&own_blocks).map(block), "\n");
+    let main = if repeats(&shown, &own) { shown } else { join([own.clone(), shown], "\n") };
     // Slack also takes the fields of one attachment at the top level.
     if !main.is_empty() {
         payload["fallback"] = Value::Null;
@@ -39,12 +51,22 @@ pub fn render(payload: &Value, names_max: usize) -> Option<Message> {
     let all = join([main].into_iter().chain(quotes).chain([card]), "\n\n");
 
     let mentions = mentions(if has_markup { &own } else { "" }, &all, names_max);
-    let mut text = all.replace(MENTION, "");
-    if text.len() > POSTED_TEXT_BYTES_MAX {
-        text.truncate(text.floor_char_boundary(POSTED_TEXT_BYTES_MAX - '…'.len_utf8()));
+    let text = cut(all.replace(MENTION, ""), POSTED_TEXT_BYTES_MAX);
+    (!text.is_empty()).then_some(Message { text, mentions })
+}
+
+fn cut(mut text: String, bytes_max: usize) -> String {
+    if text.len() > bytes_max {
+        text.truncate(text.floor_char_boundary(bytes_max - '…'.len_utf8()));
         text.push('…');
     }
-    (!text.is_empty()).then_some(Message { text, mentions })
+    text
+}
+
+/// Whether the blocks have every line of a text, bold or not, in the part of the message that is not cut off.
+fn repeats(blocks: &str, text: &str) -> bool {
+    let lines = |text: &str| BTreeSet::from_iter(text.lines().map(|line| line.replace("**", "")));
+    blocks.len() <= POSTED_TEXT_BYTES_MAX && lines(text).is_subset(&lines(blocks))
 }
 
 /// Returns the payload of a program that sends the field of the form as JSON.
@@ -121,14 +143,7 @@ fn attachment(it: &Value) -> String {
 
 /// Slack takes a list of titles with values. Programs also send one of them, a plain text, or a map from titles to values.
 fn fields(it: &Value) -> String {
-    let line = |title: &Value, value: &Value| {
-        let is_nested = value.is_array() || value.is_object();
-        after(
-            bold(title),
-            ": ",
-            or(text(value), || if is_nested { escaped(&value.to_string()) } else { String::new() }),
-        )
-    };
+    let line = |title: &Value, value: &Value| after(bold(title), ": ", any_text(value));
     match it {
         Value::Array(list) => join(list.iter().map(fields), "\n"),
         Value::Object(field) if is_pair(field) => line(&it["title"], &it["value"]),
@@ -185,12 +200,11 @@ fn block(it: &Value) -> String {
             let fields = items(&it["fields"]).map(text);
             join([text(&it["text"])].into_iter().chain(fields).chain([block(&it["accessory"])]), "\n")
         }
-        "context" | "actions" => elements(&it["elements"]),
+        "context" | "actions" => join([text(&it["text"]), elements(&it["elements"])], "\n"),
         "image" => link(&text(&it["alt_text"]), &address(&it["image_url"])),
         "video" => link(&text(&it["title"]), &or(address(&it["title_url"]), || address(&it["video_url"]))),
         "channel" => escaped(&format!("#{}", it["channel_id"].as_str().unwrap_or_default())),
         "usergroup" => escaped(it["usergroup_id"].as_str().unwrap_or_default()),
-        "button" if !it["url"].is_string() => String::new(), // nothing would answer it
         "button" | "link" => link(&text(&it["text"]), &address(&it["url"])),
         "emoji" => markdown(&format!(":{}:", text(&it["name"]))),
         "broadcast" => mention(&text(&it["range"])),
@@ -243,6 +257,12 @@ fn text(value: &Value) -> String {
         Value::Array(lines) if lines.iter().all(Value::is_string) => join(lines.iter().map(text), "\n"),
         Value::Null | Value::Array(_) => String::new(),
     }
+}
+
+/// Like [`text`], but a list or an object of an unknown form is shown as JSON.
+fn any_text(value: &Value) -> String {
+    let is_nested = value.as_array().is_some_and(|list| !list.is_empty()) || value.is_object();
+    or(text(value), || if is_nested { escaped(&value.to_string()) } else { String::new() })
 }
 
 fn bold(value: &Value) -> String {
@@ -346,8 +366,8 @@ mod tests {
     }
 
     #[test]
-    fn blocks_replace_the_text() {
-        let payload = json!({"text": "unused", "blocks": [
+    fn blocks_replace_a_text_that_they_repeat() {
+        let payload = json!({"text": "Build 7", "blocks": [
             {"type": "header", "text": {"type": "plain_text", "text": "Build 7"}},
             {"type": "divider"},
             {"type": "section", "fields": [{"type": "mrkdwn", "text": "*State:* green"}]},
@@ -357,6 +377,21 @@ mod tests {
             render(&payload).as_deref(),
             Some("**Build 7**\n**State:** green\n[Log](https://a.example)")
         );
+    }
+
+    #[test]
+    fn the_text_is_never_lost() {
+        let section = json!({"type": "section", "text": "10 failed"});
+        let button = json!({"type": "button", "text": {"text": "Approve"}});
+        let actions = json!({"type": "actions", "text": "Decide", "elements": [button]});
+        for (payload, expected) in [
+            (json!({"text": "1", "blocks": [section]}), "1\n10 failed"),
+            (json!({"text": "Deploy?", "blocks": [section, actions]}), "Deploy?\n10 failed\nDecide\nApprove"),
+            (json!({"text": 7, "mrkdwn": false, "blocks": [section]}), "7\n10 failed"),
+            (json!({"text": {"disk": 99}, "blocks": [section]}), "{\"disk\":99}\n10 failed"),
+        ] {
+            assert_eq!(render(&payload).as_deref(), Some(expected), "{payload}");
+        }
     }
 
     #[test]

@@ -203,7 +203,7 @@ pub(crate) struct HookPayload {
     text: Option<String>,
     /// False if `text` has no markup.
     mrkdwn: Option<bool>,
-    /// Blocks of Slack's Block Kit. They replace `text`.
+    /// Blocks of Slack's Block Kit. They follow `text`, unless they repeat it.
     #[schema(value_type = Option<Vec<Object>>)]
     blocks: Option<Value>,
     /// Each becomes a quote.
@@ -262,23 +262,30 @@ fn message_of(body: &[u8]) -> Result<Message, Problem> {
     if body.starts_with(b"\x1f\x8b") {
         return Err(Problem::new(Code::PROTOCOL, "The body is compressed with gzip. Send it uncompressed."));
     }
+    // An alert that has lost a letter is better than none.
+    let parse = |bytes: &[u8]| {
+        let (text, is_damaged) = throng_runtime::text::decode_lossy(bytes);
+        throng_wire_json::parse(&text).map(|payload| (payload, is_damaged))
+    };
     let in_form = || {
         let field = form::fields(body).into_iter().flatten().find(|field| field.name == "payload");
-        Some(
-            form::text(&field.map(|field| field.value).or_else(|| form::encoded_field(body, "payload"))?)
-                .into_owned(),
-        )
+        field.map(|field| field.value).or_else(|| form::encoded_field(body, "payload"))
     };
     // `curl -d` does not encode the field, so an ampersand would end it, and a plus sign would become a space.
-    let unencoded = || throng_wire_json::parse(&form::text(body.strip_prefix(b"payload=")?)).ok();
-    let payload = throng_wire_json::parse(&form::text(body))
+    let unencoded = || parse(body.strip_prefix(b"payload=")?).ok();
+    let payload = parse(body)
         .or_else(|error| unencoded().ok_or(error))
-        .or_else(|error| throng_wire_json::parse(&in_form().ok_or(error)?));
-    let malformed = |error| format!("Send JSON, or a form with JSON in the field payload: {error}.");
-    let payload = payload.map_err(|error| Problem::new(Code::PROTOCOL, malformed(error)))?;
+        .or_else(|error| parse(&in_form().ok_or(error)?));
+    let malformed = |error| format!("Send JSON in UTF-8, or a form with it in the field payload: {error}.");
+    let (payload, is_damaged) = payload.map_err(|error| Problem::new(Code::PROTOCOL, malformed(error)))?;
     let empty =
         || Problem::new(Code::LIMIT, "The payload has nothing to show. Give text, blocks or attachments.");
-    slack::render(&payload, WEBHOOK_MENTIONS_MAX).ok_or_else(empty)
+    let message = slack::render(&payload, WEBHOOK_MENTIONS_MAX).ok_or_else(empty)?;
+    Ok(if is_damaged {
+        message.with_note("Some characters were lost. Send this webhook UTF-8.")
+    } else {
+        message
+    })
 }
 
 /// Returns the members whom a webhook may mention. An alert must arrive even if it names others.
