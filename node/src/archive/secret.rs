@@ -8,6 +8,7 @@ use std::num::NonZeroU32;
 use std::path::{Path, PathBuf};
 
 use ring::pbkdf2;
+use throng_runtime::text;
 
 use crate::error::Failure;
 
@@ -42,7 +43,8 @@ impl Secret {
         File::open(path)
             .and_then(|file| file.take(SECRET_MAX as u64 + 1).read_to_end(&mut bytes))
             .map_err(|error| Failure::runtime(format!("cannot read the secret {}", path.display()), error))?;
-        let clean = text(&bytes).map(|text| text.trim().replace("\r\n", "\n").into_bytes());
+        // Random bytes have no clean form.
+        let clean = text::decode(&bytes).ok().map(|text| text.trim().replace("\r\n", "\n").into_bytes());
         let mut forms = Vec::from_iter(clean.into_iter().chain([bytes.trim_ascii_end().to_vec()]));
         forms.dedup();
         forms.retain(|form| form.len() >= SECRET_MIN);
@@ -71,19 +73,6 @@ impl Secret {
 
     pub(super) fn mismatch(&self) -> Failure {
         Failure::Runtime(format!("{} is not the secret that the backup was made with", self.path.display()))
-    }
-}
-
-/// Returns `None` for random bytes.
-fn text(bytes: &[u8]) -> Option<String> {
-    let wide = |rest: &[u8], unit: fn([u8; 2]) -> u16| {
-        let (pairs, []) = rest.as_chunks::<2>() else { return None };
-        String::from_utf16(&Vec::from_iter(pairs.iter().copied().map(unit))).ok()
-    };
-    match bytes {
-        [0xff, 0xfe, rest @ ..] => wide(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => wide(rest, u16::from_be_bytes),
-        _ => str::from_utf8(bytes).ok().map(|text| text.trim_start_matches('\u{feff}').to_owned()),
     }
 }
 

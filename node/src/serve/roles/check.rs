@@ -1,12 +1,11 @@
 //! What `throng config check` loads: every file that a start with these roles would load. Nothing is changed.
 
-use throng_tokens::keyring::Half;
 use throng_tokens::{KEY_FILE, Tokens};
 
 use super::{push, router};
 use crate::cli::ServeArgs;
 use crate::error::Failure;
-use crate::keys::public;
+use crate::keys::token_key;
 use crate::serve::start::peer_tls::Certificates;
 use crate::settings::config::Config;
 use crate::settings::files;
@@ -30,12 +29,8 @@ pub(crate) fn run(config: Config, args: &ServeArgs) -> Result<Option<String>, Fa
 
 /// A node with a router creates the keys that are missing. Other processes need a copy.
 fn check_keys(config: &Config) -> Result<(), Failure> {
-    let half = public::half(config);
-    if !config.router && half == Half::Private {
-        throng_tokens::existing_key(&config.keys)?;
-    }
-    if half == Half::Public || config.keys.join(KEY_FILE).exists() {
-        Tokens::load_half(&config.keys, config.tokens.clone(), half)?;
+    if !config.router || config.keys.join(KEY_FILE).exists() {
+        Tokens::load_half(&config.keys, config.tokens.clone(), token_key::usable_half(config)?)?;
     }
     match (config.router, config.roles.push) {
         _ if !config.push.enabled => Ok(()),
