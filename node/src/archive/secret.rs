@@ -3,7 +3,6 @@
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::fs::File;
-use std::io::Read;
 use std::num::NonZeroU32;
 use std::path::{Path, PathBuf};
 
@@ -19,7 +18,7 @@ const ROUNDS_MAX: u32 = 100_000_000;
 const SECRET_MIN: usize = 16;
 
 /// Maximum length of a secret, bytes. A larger file is probably not a secret.
-const SECRET_MAX: usize = 64 << 10;
+const SECRET_MAX: u64 = 64 << 10;
 
 /// A form of the secret, a salt and a number of rounds.
 type Input = (usize, Vec<u8>, NonZeroU32);
@@ -37,18 +36,17 @@ impl Secret {
     /// Reads the file once, so it may be a pipe.
     ///
     /// # Errors
-    /// [`Failure::Runtime`] if the file cannot be read, [`Failure::Config`] if its length is out of range.
+    /// [`Failure::Runtime`] if the file cannot be read, [`Failure::Config`] if the secret is too short.
     pub(crate) fn read(path: &Path) -> Result<Self, Failure> {
-        let mut bytes = Vec::new();
-        File::open(path)
-            .and_then(|file| file.take(SECRET_MAX as u64 + 1).read_to_end(&mut bytes))
+        let bytes = File::open(path)
+            .and_then(|file| text::read_bytes(file, SECRET_MAX))
             .map_err(|error| Failure::runtime(format!("cannot read the secret {}", path.display()), error))?;
         // Random bytes have no clean form.
         let clean = text::decode(&bytes).ok().map(|text| text.trim().replace("\r\n", "\n").into_bytes());
         let mut forms = Vec::from_iter(clean.into_iter().chain([bytes.trim_ascii_end().to_vec()]));
         forms.dedup();
         forms.retain(|form| form.len() >= SECRET_MIN);
-        if forms.is_empty() || bytes.len() > SECRET_MAX {
+        if forms.is_empty() {
             return Err(Failure::Config(format!(
                 "{} must contain a secret of {SECRET_MIN} bytes to 64 KiB, for example from `openssl rand -base64 32`",
                 path.display()
@@ -100,7 +98,7 @@ mod tests {
     #[test]
     fn lengths_and_rounds_out_of_range_are_refused() {
         assert!(read(b"0123456789abcde\n\n").is_err());
-        assert!(read(&vec![b'a'; SECRET_MAX + 1]).is_err());
+        assert!(read(&vec![b'a'; SECRET_MAX as usize + 1]).is_err());
         let secret = read(b"0123456789abcdef\n").expect("long enough");
         assert_eq!([0, 1, ROUNDS_MAX + 1].map(|rounds| secret.keys(b"salt", rounds).count()), [0, 1, 0]);
     }
