@@ -3,7 +3,7 @@
 
 use throng_gateway_core::Denial;
 
-const CAUSES: [Denial; 16] = [
+const CAUSES: [Denial; 17] = [
     Denial::NoDescriptor,
     Denial::Origin,
     Denial::Plaintext,
