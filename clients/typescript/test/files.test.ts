@@ -217,3 +217,10 @@ scenario("an upload is resumed by another program, and begins again if the serve
   assert.ok(content.equals(Buffer.from(await (await fetch(links.get(file.id)!.url)).arrayBuffer())));
   assert.equal((await files.upload(chat.id, new Blob([content]), { resume: "lost" })).size, content.length);
 });
+
+scenario("an empty file is uploaded and sent", skip, async () => {
+  const { chat, options } = await start("emil");
+  const file = await transfers(options).upload(chat.id, new Blob([]), { name: "empty.txt" });
+  assert.deepEqual([file.name, file.size], ["empty.txt", 0]);
+  await share(chat, file);
+});
