@@ -29,17 +29,19 @@ fn the_url_of_a_photo_ends_when_it_is_replaced_or_removed_and_with_its_group() {
     let id = chat.alice.ask("POST", "/v1/channels", Some(&new)).1["id"].as_str().expect("an id").to_owned();
     let group = format!("/v1/channels/{id}");
     let avatar = format!("{group}/photo");
-    let put = |chat: &Chat, owner: &str| {
-        let mut answer =
-            request(&chat.node, &chat.alice.token, &format!("PUT {owner}/photo"), &[], &from_a_phone())
-                .json(200);
-        let avatar = answer["settings"]["avatar"].as_str().map(|it| it.replace("blob:", ""));
-        avatar.map_or_else(|| answer["photo"].take(), |photo| json!(format!("/v1/photos/{id}/{photo}")))
+    let put = |chat: &mut Chat, owner: &str| {
+        let start = format!("PUT {owner}/photo");
+        let mut answer = request(&chat.node, &chat.alice.token, &start, &[], &from_a_phone()).json(200);
+        if owner != group {
+            return answer["photo"].take();
+        }
+        let photo = chat.alice.get(&group)["settings"]["avatar"].as_str().expect("set").replace("blob:", "");
+        json!(format!("/v1/photos/{id}/{photo}"))
     };
     for (owner, removal) in
         [("/v1/me", "/v1/me/photo"), (group.as_str(), avatar.as_str()), (group.as_str(), group.as_str())]
     {
-        let urls = [(); 2].map(|()| put(&chat, owner));
+        let urls = [(); 2].map(|()| put(&mut chat, owner));
         assert_eq!(urls.each_ref().map(|url| get(&chat.node, url, &[]).status), [404, 200], "{owner}");
         assert_eq!(chat.alice.ask("DELETE", removal, None).0 / 100, 2);
         assert_eq!(get(&chat.node, &urls[1], &[]).status, 404, "{removal}");
