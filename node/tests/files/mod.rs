@@ -83,6 +83,11 @@ fn start(dir: &Path, name: &str, flags: &[&str]) -> Node {
     let settings = dir.join("throng.toml");
     let keys = dir.join("keys");
     let accounts = dir.join("accounts.sqlite");
+    // A restore puts the token key into the data directory.
+    if let Ok(key) = fs::read(dir.join(name).join("keys/token.pk8")) {
+        throng_runtime::create_private_dir(&keys).expect("created");
+        fs::write(keys.join("token.pk8"), key).expect("written");
+    }
     fs::write(&settings, "[media]\ncollect_every = \"1s\"\nuser_mb_max = 200").expect("written");
     let common = ["--config", path(&settings), "--keys", path(&keys), "--accounts-file", path(&accounts)];
     Node::start(&dir.join(name), &[&common[..], flags].concat())

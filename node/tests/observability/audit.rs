@@ -52,6 +52,8 @@ fn actions_are_recorded_in_order_and_without_secrets() {
         ["start", "done", { "version": env!("CARGO_PKG_VERSION") }],
         ["POST /backup", "started", "summary"],
         ["POST /backup", "done", "summary"],
+        ["POST /ledger", "started", null],
+        ["POST /ledger", "done", null],
         ["POST /backup", "started", shard(0)],
         ["POST /backup", "done", shard(0)],
         ["POST /backup", "started", shard(1)],
@@ -71,7 +73,7 @@ fn actions_are_recorded_in_order_and_without_secrets() {
     assert_eq!(json!(seen), expected);
     assert_eq!((&entries[1]["request"], &entries[2]["request"]), (&json!(1), &json!(1)));
     assert!(entries[1]["from"].as_str().is_some_and(|from| from.starts_with("127.0.0.1:")), "{}", entries[1]);
-    assert!(entries[14]["status"] == 409 && entries[14]["detail"].is_string(), "{}", entries[14]);
+    assert!(entries[16]["status"] == 409 && entries[16]["detail"].is_string(), "{}", entries[16]);
     let file = dir.join("data/audit.log");
     assert!(![secret, &token, "token.pk8"].iter().any(|word| read(&file).contains(word)));
     assert_eq!(fs::metadata(&file).expect("there").permissions().mode() & 0o777, 0o600);
