@@ -32,9 +32,9 @@ fn enter(node: &Node, path: &str, name: &str) -> (u16, Value) {
 /// Asserts that an admin needs a second factor and a stranger an invitation, while a member logs in.
 #[track_caller]
 fn assert_strict(node: &Node) {
-    assert_eq!(enter(node, "/v1/login", "admin1").1["code"], "otp_setup_required");
-    assert_eq!(enter(node, "/v1/accounts", "stranger").0, 403);
-    assert_eq!(enter(node, "/v1/login", "member").0, 200);
+    assert_eq!(enter(node, "/v1/login", "alice").1["code"], "otp_setup_required");
+    assert_eq!(enter(node, "/v1/accounts", "carol").0, 403);
+    assert_eq!(enter(node, "/v1/login", "bob").0, 200);
 }
 
 fn disagreement(node: &Node) -> Option<String> {
@@ -65,8 +65,7 @@ impl Chats {
     const COUNT: usize = 16;
 
     fn open(node: &Node) -> Self {
-        let token =
-            enter(node, "/v1/login", "member").1["access_token"].as_str().expect("a token").to_owned();
+        let token = enter(node, "/v1/login", "bob").1["access_token"].as_str().expect("a token").to_owned();
         let mut chats = Self { token, paths: Vec::new() };
         let open = |n| chats.fill(node, &json!({ "class": "direct", "peer": format!("sub:user{n}") }));
         chats.paths = (0..Self::COUNT).map(open).collect();
@@ -105,13 +104,13 @@ fn the_longest_retention_and_the_strictest_logins_apply_until_all_nodes_agree() 
     let dir = tempfile::tempdir().expect("a directory");
     let start = three_nodes(dir.path());
     let [first, second, third] = rig::settled([0, 1, 2].map(|node| start(node, LAX)));
-    for name in ["admin1", "member"] {
+    for name in ["alice", "bob"] {
         assert_eq!(enter(&first, "/v1/accounts", name).0, 201);
     }
     let said = rig::throng(&[
         "user",
         "role",
-        "admin1",
+        "alice",
         "admin",
         "--ops",
         &first.ops(),
@@ -156,7 +155,7 @@ fn the_longest_retention_and_the_strictest_logins_apply_until_all_nodes_agree() 
     wait("the chats are cut", || (chats.count_complete(&first, &chats.paths) == 0).then_some(()));
     for node in [&first, &second, &third] {
         wait("all agree", || disagreement(node).is_none().then_some(()));
-        assert_eq!(enter(node, "/v1/login", "admin1").0, 200);
+        assert_eq!(enter(node, "/v1/login", "alice").0, 200);
     }
 }
 
@@ -175,7 +174,7 @@ fn a_separate_gateway_follows_its_node_from_the_first_request_and_shows_no_secre
     };
     let node = start("node", "[accounts]\nsecond_factor = 'everyone'", &["--shards=1"]);
     let gateway = start("gateway", "", &["--role=gateway", "--node-id=11", "--join", &node.peer()]);
-    assert_eq!(enter(&gateway, "/v1/accounts", "member").1["code"], "otp_setup_required");
+    assert_eq!(enter(&gateway, "/v1/accounts", "bob").1["code"], "otp_setup_required");
     node.await_headline("calls.turn_secret is");
     assert!(!rig::get(&node.ops(), "/rules").body.contains("the secret"));
 }
