@@ -176,7 +176,14 @@ impl Unpacked {
 
     fn check_backup(&self) {
         self.run(&["backup", "check", "backups", "--secret=secret"]);
-        self.run(&["restore", "backups", "--secret=secret", "--keep-logins", "--data-dir=restored"]);
+        let mut restore =
+            vec!["restore", "backups", "--secret=secret", "--keep-logins", "--data-dir=restored"];
+        // The ledger has moved with the backups. Those of 0.1 have none.
+        let entries = file::entries(self.dir.path().join("backups")).expect("listed");
+        if let Some(ledger) = entries.iter().map(|entry| path(entry)).find(|it| it.contains("/ledger-")) {
+            restore.extend(["--ledger", ledger]);
+        }
+        self.run(&restore);
         self.check("restored");
     }
 }

@@ -328,7 +328,8 @@ fn missing_rows(dir: &Path) -> Vec<String> {
 
     let database = rusqlite::Connection::open(dir.join("stopped/accounts.sqlite")).expect("a database");
     // Certificates need a public authority. A node orders a new one if it cannot read its own.
-    let tables = "SELECT name FROM sqlite_master WHERE type = 'table' AND name != 'certificates'";
+    // An entry for a ledger leaves its queue at once.
+    let tables = "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT IN ('certificates', 'ledger_queue')";
     let mut tables = database.prepare(tables).expect("a statement");
     for table in tables.query_map([], |row| row.get::<_, String>(0)).expect("listed").flatten() {
         if database.query_row(&format!("SELECT count(*) FROM {table}"), [], |row| row.get(0)) == Ok(0) {
