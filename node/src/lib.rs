@@ -9,7 +9,6 @@
 mod address;
 mod archive;
 mod backup;
-mod backup_record;
 mod chat;
 mod cli;
 mod duration;

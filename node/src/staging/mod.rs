@@ -28,7 +28,7 @@ use throng_wire::{ClusterId, Epoch, History, NodeId};
 use tokio::runtime::Runtime;
 
 pub(crate) use self::log::first_row;
-use crate::backup_record::BackupRecord;
+use crate::archive::record::BackupRecord;
 use crate::settings::media::{MEDIA_RECORD, store_options};
 use crate::stored_clock::Stored;
 use crate::unconfirmed::UNCONFIRMED;

@@ -38,7 +38,7 @@ use throng_wire::{Epoch, History, ShardId, Tenant};
 use tokio::sync::{Notify, mpsc};
 
 use super::Admin;
-use crate::backup_record::BackupRecord;
+use crate::archive::record::BackupRecord;
 use crate::serve::maintenance::{Maintenance, NO_STORAGE, operate};
 use crate::serve::roles::http;
 use crate::settings::config::Config;

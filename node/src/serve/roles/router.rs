@@ -28,7 +28,7 @@ use throng_wire::NodeId;
 use super::access;
 use super::push::PushRole;
 use super::workers::Workers;
-use crate::backup_record::BACKUP_FILES;
+use crate::archive::record::BACKUP_FILES;
 use crate::error::Failure;
 use crate::keys::token_key;
 use crate::random::{random_id, random_u64};
