@@ -1,5 +1,6 @@
 //! This build against what each release has left in `tests/releases`: its data, its backup and its interfaces.
 
+mod decrypt;
 mod interface;
 mod record;
 
@@ -224,6 +225,10 @@ fn the_series_of_every_release_goes_on_encrypted_and_only_with_its_secret() {
         }
         let checked = unpacked.run(&["backup", "check", "backups", "--secret=secret"]);
         assert!(checked.contains("-incremental\n") && checked.contains(", encrypted"), "{checked}");
+        let backups = file::entries(&series).expect("listed");
+        let newest = backups.iter().rfind(|it| path(it).ends_with("-incremental")).expect("made");
+        let accounts = decrypt::contents(newest, "accounts.jsonl", &secret);
+        assert!(String::from_utf8_lossy(&accounts).contains("$argon2"));
     }
 }
 

@@ -21,7 +21,7 @@ use throng_wire::frame::{ChannelClass, Split, split};
 use throng_wire::peer::{PeerFrame, SnapshotMessage};
 use throng_wire::{ChannelId, ShardId, UserId};
 
-use super::{Answers, Read, Unpacked, terminal};
+use super::{Answers, Read, Unpacked, decrypt, terminal};
 use crate::channels::Person;
 use crate::integrations::minted;
 use crate::path;
@@ -291,8 +291,8 @@ fn tags_in_backup(dir: &Path) -> BTreeSet<u8> {
     let full =
         file::entries(dir.join("backups")).expect("listed").into_iter().filter(|entry| entry.is_dir()).min();
     for shard in 0..SHARDS {
-        let bytes = fs::read(full.as_ref().expect("a backup").join(format!("shard-{shard:05}.rows")))
-            .expect("readable");
+        let name = format!("shard-{shard:05}.rows");
+        let bytes = decrypt::contents(full.as_ref().expect("a backup"), &name, &dir.join("secret"));
         let mut rest = &bytes[..];
         while let Ok(Split::Frame { payload, consumed }) = split(rest, bytes.len()) {
             let Ok(Some(PeerFrame::Snapshot(SnapshotMessage::Chunk { rows, .. }))) =
