@@ -73,7 +73,7 @@ denials! {
     TokenSignature "token_signature" TOKEN_INVALID "The token is not signed with a key of its issuer. Pass it unchanged, and check the key that signs it.";
     TokenIssuer "token_issuer" TOKEN_INVALID "The server does not trust the token's issuer (iss). Correct iss, or add the issuer to the server's settings.";
     TokenAudience "token_audience" TOKEN_INVALID "The token's audience (aud) does not include the one that the server expects. Issue it for this server.";
-    TokenKind "token_kind" TOKEN_INVALID "The token is an ID token or a logout token. Pass an access token, or set accept_id_tokens for the issuer in the server's settings.";
+    TokenKind "token_kind" TOKEN_INVALID "The token is an ID or logout token. Pass an access token, or set accept_id_tokens for its issuer on the server.";
     TokenDevice "token_device" TOKEN_INVALID "The token names no device: dev must be a string of 16 lower-case hexadecimal digits.";
     TokenTenant "token_tenant" TOKEN_INVALID "The token's tenant must be a whole number from 0 to 4294967295.";
     TokenNotYetValid "token_not_yet_valid" TOKEN_INVALID "The token is not valid yet (nbf or iat). Give its times in Unix seconds, and check the issuer's clock.";
