@@ -180,15 +180,8 @@ async fn serve(
     let sources = Arc::new(node.sources(config, &admin)?);
     let push = node.push.as_ref().map(|relay| relay.links.clone());
     let reporter = discovery::Reporter::start(config, &sources, push);
-    if config.latency.has_probes {
-        probes::start(Arc::clone(&sources), config.keys.clone())
-            .map_err(|e| Failure::runtime("cannot start the probes", e))?;
-    }
-    if let Some((router, after)) = sources.router.clone().zip(config.replace_after) {
-        Replacement { node: config.node, after, router, sources: Arc::clone(&sources) }.start()?;
-    }
+    start_checks(config, &sources)?;
     tokio::spawn(ops::confirmation::suspend_rules(Arc::clone(&admin)));
-    claim::watch_founding(config, Arc::clone(&sources));
     let rules =
         Rules::start(config, &sources, Arc::clone(&reporter), node.http.as_ref().map(HttpRole::policy))?;
     let reloader = Reloader::new(args, given, config, &sources, &reporter, &rules);
@@ -219,6 +212,19 @@ async fn serve(
     node.stop();
     audit.exit(outcome.as_ref().err()).await;
     outcome
+}
+
+/// Starts the probes, the replacement of dead nodes, and the check for a second founding.
+fn start_checks(config: &Config, sources: &Arc<Sources>) -> Result<(), Failure> {
+    if config.latency.has_probes {
+        probes::start(Arc::clone(sources), config.keys.clone())
+            .map_err(|e| Failure::runtime("cannot start the probes", e))?;
+    }
+    if let Some((router, after)) = sources.router.clone().zip(config.replace_after) {
+        Replacement { node: config.node, after, router, sources: Arc::clone(sources) }.start()?;
+    }
+    claim::watch_founding(config, Arc::clone(sources));
+    Ok(())
 }
 
 /// Waits for SIGINT or SIGTERM.

@@ -72,6 +72,7 @@ impl Discovery {
         }
     }
 
+    /// Returns the settings with which the view was created.
     pub fn options(&self) -> &DiscoveryOptions {
         &self.options
     }
