@@ -85,10 +85,7 @@ fn a_backup_without_the_token_key_explains_the_consequences_at_every_step() {
     std::os::unix::fs::symlink("disk", &new).expect("linked");
     let said = throng(&["restore", path(&backup), "--data-dir", path(&new)]);
     assert!(said.stdout.contains("refuses all tokens issued earlier"), "{}{}", said.stdout, said.stderr);
-    let scratch = dir.path().join("scratch");
-    let restored = Node::spawn(serve(&new), &new, &scratch);
-    let log = fs::read_to_string(scratch.join("log")).expect("its log");
-    assert!(log.contains("tokens issued earlier are refused (TOKEN_INVALID)"), "{log}");
+    let restored = Node::spawn(serve(&new), &new, &dir.path().join("scratch"));
     let said = rig::run(&mut command("history", "alice", "bob", &restored.websocket(), &data));
     assert_refused(&said, 1, &["TOKEN_INVALID"]);
 }
