@@ -133,7 +133,7 @@ fn unknown_names_are_refused_and_named() {
     let channel = alice.open(&bob);
     for (method, path, body, name) in [
         ("GET", "/v1/updates?timeout=25".to_owned(), None, "`timeout`"),
-        ("GET", format!("{channel}/events?cursor=1"), None, "`cursor`"),
+        ("GET", format!("{channel}/events?page=1"), None, "`page`"),
         ("POST", format!("{channel}/messages"), Some(json!({"text": "x", "replyTo": 1})), "`replyTo`"),
     ] {
         let (status, problem) = alice.ask(method, &path, body.as_ref());
