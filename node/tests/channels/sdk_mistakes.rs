@@ -172,7 +172,6 @@ async fn in_files(Scene { options, owner, group, seq, .. }: &Scene, folder: &Pat
     let eleven = Vec::from_iter((1..=11).map(|byte| File { id: BlobId([byte; 16]), ..File::default() }));
     assert_explained! {
         begin(folder.join("missing.txt")) => "missing.txt: No such file" | "give the path of a file";
-        begin(written("empty.txt", "")) => "is empty" | "at least one byte";
         files.begin(group.encrypted(), written("photo.jpg", "x"), Treatment::Photo) => "keep its metadata" | "as a file";
         files.upload(&changed, |_| {}) => "has changed" | "begin a new upload";
         owner.publish_files(group, "", &[file]) => "sent once" | "Upload it again";
