@@ -161,7 +161,7 @@ fn write(
         created_ms,
         is_current,
         applied,
-        ledger,
+        ledger: ledger.as_ref().map(|it| it.location.clone()),
         lost_files: missing,
         is_complete: missing <= args.accept_lost_files,
         base,
@@ -193,6 +193,7 @@ fn write(
     if is_current {
         backup.announce(out, created_ms);
     }
+    ledger.iter().for_each(ledger::Opened::warn);
     Ok(())
 }
 
