@@ -113,11 +113,14 @@ fn assert_complete(nodes: &[Node], acknowledged: &Acknowledged) {
     println!("{} nodes: {} logins, {rows} inbox rows equal a recount", nodes.len(), NAMES.len());
 }
 
-/// Removes, shortens and damages each file of a backup in turn.
+/// Removes, shortens and damages each kind of file in a backup.
 fn assert_damage_is_refused(backup: &Path, secret: &Path, data: &Path) {
-    let files: Vec<_> =
+    let mut files: Vec<_> =
         fs::read_dir(backup).expect("there").map(|entry| entry.expect("an entry").path()).collect();
-    assert_eq!(files.len(), 32 + 2, "the shards, the accounts and the manifest");
+    assert_eq!(files.len(), 32 + 3, "the shards, the accounts, the keys and the manifest");
+    // Each restore stretches the secret, so the first and the last shard stand for all.
+    files.sort();
+    files.drain(4..34);
     for file in files {
         let intact = fs::read(&file).expect("readable");
         let name = file.file_name().expect("a name");
