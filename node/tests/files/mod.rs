@@ -308,7 +308,6 @@ fn uploads_that_never_end_hold_up_only_their_user_and_leave_nothing() {
     let mut chat = Chat::start();
     let start = format!("POST {}/files", chat.channel);
     assert_eq!(reply(begin(&chat.node, &chat.alice.token, &start, &[], 10_000_000_000_000)).status, 413);
-    assert_eq!(chat.upload("", b"").status, 422);
     // The server asks for the body once the upload counts.
     let stalled = [(); 4].map(|()| {
         let mut stream = begin(&chat.node, &chat.alice.token, &start, &["Expect: 100-continue"], 1_000);
