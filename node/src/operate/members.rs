@@ -478,6 +478,27 @@ mod tests {
         assert_eq!(view(&["active", "active", "leaving"], &[&[1, 2]]).replicas_without(&[3]), (2, 2));
     }
 
+    fn status_of_node_one(ops: SocketAddr) -> serde_json::Value {
+        use serde_json::json;
+        use throng_ops::status::{Build, ClockView, Resources};
+
+        let mut status = json!({
+            "ready": { "pid": 1, "node": 1, "ops": ops }, "cluster": "", "zone": "", "build": Build::default(),
+            "resources": Resources::default(), "clock": ClockView::default(),
+        });
+        for (names, value) in [
+            ("epoch resident_bytes gateway_sessions acked_sends voters unknown_messages", json!(1)),
+            ("is_quick_build is_draining is_cut_off", json!(false)),
+            ("connection_bytes denials closes send_refusals refused_requests health", json!({})),
+            ("drain_endpoints gateways public_certificates", json!([])),
+        ] {
+            for name in names.split(' ') {
+                status[name] = value.clone();
+            }
+        }
+        status
+    }
+
     /// Answers every request at an operations port as node 1.
     fn node_one() -> SocketAddr {
         let listener = std::net::TcpListener::bind("127.0.0.1:0").expect("a port");
@@ -488,14 +509,9 @@ mod tests {
                 let mut head = request.lines().map_while(Result::ok).take_while(|line| !line.is_empty());
                 let is_cluster = head.next().is_some_and(|line| line.contains("/cluster"));
                 head.for_each(drop);
-                let status = serde_json::json!({
-                    "ready": { "pid": 1, "node": 1, "ops": ops }, "cluster": "", "resident_bytes": 0,
-                    "gateway_sessions": 0, "connection_bytes": {}, "denials": {}, "is_draining": false,
-                    "voters": 1,
-                });
                 let view =
                     serde_json::json!({ "epoch": 1, "version": 1, "nodes": [], "map": [], "groups": [] });
-                let body = if is_cluster { view } else { status };
+                let body = if is_cluster { view } else { status_of_node_one(ops) };
                 write!(stream, "HTTP/1.1 200 OK\r\n\r\n{body}").expect("sent");
             }
         });
