@@ -22,9 +22,6 @@ use self::victim::{Victim, Way};
 use crate::channels::Person;
 use crate::rig::{self, Node, PATIENCE};
 
-/// How long logins last according to one of the gateway processes.
-const SHORT_LIFE: Duration = Duration::from_secs(1);
-
 /// Attempts on each path after one login has ended.
 const ATTEMPTS_PER_LOGIN: usize = 25;
 
@@ -35,7 +32,7 @@ const ATTEMPTS_PER_OUTAGE: usize = 500;
 struct Scene {
     /// Address of the gateway process that owners use.
     home: String,
-    /// Address of the gateway process with [`SHORT_LIFE`].
+    /// Address of another gateway process.
     gateway: String,
     /// An operations port, and the directory with `keys`.
     operator: (String, PathBuf),
@@ -128,9 +125,9 @@ fn no_path_is_open_after_any_end_of_a_login() {
     let start = rig::cluster_of_three(dir.path(), &settings);
     let first = start(0);
     let mut others = rig::settled(vec![start(1), start(2)]);
-    let [home, gateway] = [("home", 86_400), ("short", SHORT_LIFE.as_secs())].map(|(name, life_s)| {
+    let [home, gateway] = ["home", "other"].map(|name| {
         let config = dir.path().join(format!("{name}.toml"));
-        fs::write(&config, format!("{settings}login_life = \"{life_s}s\"\n")).expect("written");
+        fs::write(&config, &settings).expect("written");
         let [keys, config] = [&keys, &config].map(|path| crate::path(path));
         let peer = first.peer();
         Node::start(

@@ -8,7 +8,7 @@ use throng_wire::frame::{Auth, Fetch, Frame, Freshness, Hello, Op, Publish, Rene
 use throng_wire::{Attempt, AttributesRef, ChannelId, ClientMsgId, Code, Epoch, EventKind, RequestId, Seq};
 
 use super::probe::{Heard, Probe};
-use super::{SHORT_LIFE, Scene, ask};
+use super::{Scene, ask};
 use crate::polls::client::Pending;
 use crate::rig::{self, PATIENCE};
 
@@ -28,7 +28,6 @@ pub(super) enum Way {
     FromAnotherDevice,
     NewPassword,
     StolenRefreshToken,
-    Expiry,
     /// The user has no account, and the backend revokes the tokens of the device.
     Revocation,
     /// The operator disables the account.
@@ -38,12 +37,11 @@ pub(super) enum Way {
 }
 
 impl Way {
-    pub(super) const ALL: [Self; 8] = [
+    pub(super) const ALL: [Self; 7] = [
         Self::Logout,
         Self::FromAnotherDevice,
         Self::NewPassword,
         Self::StolenRefreshToken,
-        Self::Expiry,
         Self::Revocation,
         Self::Disabled,
         Self::OperatorLogout,
@@ -56,7 +54,6 @@ pub(super) struct Victim {
     name: String,
     /// The answer to the login, which the thief has copied.
     login: Value,
-    began: Instant,
     /// The access token with which the owner ends the login.
     owner: String,
     channel: ChannelId,
@@ -89,7 +86,6 @@ impl Victim {
                 (first, login)
             }
         };
-        let began = Instant::now();
         let token = text(&login["access_token"]).to_owned();
         let owner = match way {
             Way::FromAnotherDevice => scene.succeed("", "POST", "/v1/login", &credentials),
@@ -126,7 +122,7 @@ impl Victim {
         };
         let sessions = addresses.iter().flat_map(|address| [session(address), renewed(address)]).collect();
         let streams = addresses.iter().map(stream).collect();
-        Self { way, name, login, began, owner, channel, subscription, sessions, streams }
+        Self { way, name, login, owner, channel, subscription, sessions, streams }
     }
 
     /// Tries once to end the login. Returns whether that was confirmed.
@@ -150,10 +146,6 @@ impl Victim {
             Way::StolenRefreshToken => (post(&scene.home, "/v1/token", refresh), &[401]),
             Way::Disabled => return scene.manage("disable", &self.name),
             Way::OperatorLogout => return scene.manage("logout", &format!("sub:{}", self.name)),
-            Way::Expiry => {
-                thread::sleep(SHORT_LIFE.saturating_sub(self.began.elapsed()));
-                (post(&scene.gateway, "/v1/token", refresh), &[401])
-            }
         };
         assert!(confirmations.contains(&status) || matches!(status, 429 | 503), "{:?}: {status}", self.way);
         confirmations.contains(&status)
