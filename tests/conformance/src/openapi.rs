@@ -17,8 +17,8 @@ use throng_rig::{python, seed};
 /// Exact version, so that failures are caused by our changes.
 const PACKAGE: &str = "schemathesis==4.32.5";
 
-/// Time limit for all requests, which take about 20 s.
-const LONGEST: Duration = Duration::from_secs(300);
+/// Time limit for all requests. They take about two minutes on an idle machine, and several times that next to other checks.
+const LONGEST: Duration = Duration::from_secs(1_200);
 
 /// Runs the tests that need PostgreSQL, then requests against a node that uses it. `--seed N`
 /// repeats the requests of another run, and `--examples N` sets how many random valid ones each operation gets.
