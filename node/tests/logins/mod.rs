@@ -7,6 +7,7 @@ mod victim;
 
 use std::net::{Ipv4Addr, SocketAddr, TcpStream};
 use std::path::PathBuf;
+use std::sync::OnceLock;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 use std::{env, fs, thread};
@@ -22,6 +23,9 @@ use self::victim::{Victim, Way};
 use crate::channels::Person;
 use crate::rig::{self, Node, PATIENCE};
 
+/// How long logins last once the last gateway process has started. The shortest life applies to the whole cluster.
+const SHORT_LIFE: Duration = Duration::from_secs(1);
+
 /// Attempts on each path after one login has ended.
 const ATTEMPTS_PER_LOGIN: usize = 25;
 
@@ -34,6 +38,8 @@ struct Scene {
     home: String,
     /// Address of another gateway process.
     gateway: String,
+    /// Address of the gateway process with [`SHORT_LIFE`].
+    short: OnceLock<String>,
     /// An operations port, and the directory with `keys`.
     operator: (String, PathBuf),
     minter: Minter,
@@ -125,20 +131,22 @@ fn no_path_is_open_after_any_end_of_a_login() {
     let start = rig::cluster_of_three(dir.path(), &settings);
     let first = start(0);
     let mut others = rig::settled(vec![start(1), start(2)]);
-    let [home, gateway] = ["home", "other"].map(|name| {
+    let start_gateway = |name: &str, more: &str| {
         let config = dir.path().join(format!("{name}.toml"));
-        fs::write(&config, &settings).expect("written");
+        fs::write(&config, format!("{settings}{more}")).expect("written");
         let [keys, config] = [&keys, &config].map(|path| crate::path(path));
         let peer = first.peer();
         Node::start(
             &dir.path().join(name),
             &["--role", "gateway", "--keys", keys, "--config", config, "--join", &peer],
         )
-    });
+    };
+    let [home, gateway] = ["home", "other"].map(|name| start_gateway(name, ""));
     let minter = Minter::from_file(&keys.join("token.pk8")).expect("a node created it");
     let scene = &Scene {
         home: home.websocket(),
         gateway: gateway.websocket(),
+        short: OnceLock::new(),
         operator: (home.ops(), dir.path().to_owned()),
         friend: minter.mint("friend", DeviceId(1), unix_millis() / 1_000, 86_400),
         minter,
@@ -179,6 +187,11 @@ fn no_path_is_open_after_any_end_of_a_login() {
         ended.iter().for_each(|victim| victim.check_history(scene));
         ended = victims;
     }
+    let all = &with(&others);
+    let mut last = Victim::new(scene, Way::Expiry, all);
+    let short = start_gateway("short", &format!("login_life = \"{}s\"\n", SHORT_LIFE.as_secs()));
+    scene.short.get_or_init(|| short.websocket());
+    open_for.push(last.end_and_attack(scene, all, attempts.min(ATTEMPTS_PER_LOGIN)));
     scene.check_notifications();
     let figures = json!({
         "ways": Way::ALL.map(|way| format!("{way:?}")),

@@ -8,7 +8,7 @@ use throng_wire::frame::{Auth, Fetch, Frame, Freshness, Hello, Op, Publish, Rene
 use throng_wire::{Attempt, AttributesRef, ChannelId, ClientMsgId, Code, Epoch, EventKind, RequestId, Seq};
 
 use super::probe::{Heard, Probe};
-use super::{Scene, ask};
+use super::{SHORT_LIFE, Scene, ask};
 use crate::polls::client::Pending;
 use crate::rig::{self, PATIENCE};
 
@@ -34,6 +34,8 @@ pub(super) enum Way {
     Disabled,
     /// The operator revokes all tokens of a user without an account.
     OperatorLogout,
+    /// It is not among [`Way::ALL`], because it ends all other logins too.
+    Expiry,
 }
 
 impl Way {
@@ -146,6 +148,10 @@ impl Victim {
             Way::StolenRefreshToken => (post(&scene.home, "/v1/token", refresh), &[401]),
             Way::Disabled => return scene.manage("disable", &self.name),
             Way::OperatorLogout => return scene.manage("logout", &format!("sub:{}", self.name)),
+            Way::Expiry => {
+                thread::sleep(SHORT_LIFE);
+                (post(scene.short.get().expect("it has started"), "/v1/token", refresh), &[401])
+            }
         };
         assert!(confirmations.contains(&status) || matches!(status, 429 | 503), "{:?}: {status}", self.way);
         confirmations.contains(&status)
