@@ -99,7 +99,9 @@ fn a_token_from_before_a_restore_is_refused_even_if_the_gateway_lacks_its_time()
     let keys = dir.path().join("keys");
     Node::start(&data, &["--keys", path(&keys)]).kill(); // it has created the keys
     fs::create_dir_all(data.join("keys")).expect("created");
-    fs::copy(keys.join("token.pk8"), data.join("keys/token.pk8")).expect("copied");
+    for name in ["token.pk8", "push.pk8"] {
+        fs::copy(keys.join(name), data.join("keys").join(name)).expect("copied");
+    }
     fs::write(data.join("keys/token.not-before"), u32::MAX.to_string()).expect("written");
     let router = Node::start(&data, &[]);
     let gateway = gateway(dir.path(), &keys, &router.peer(), "127.0.0.1:0");

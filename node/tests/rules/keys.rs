@@ -22,6 +22,29 @@ fn a_node_with_data_does_not_start_without_its_token_key() {
 }
 
 #[test]
+fn a_node_draws_a_push_key_when_push_is_turned_on_and_not_when_the_key_is_lost() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let data = dir.path().join("data");
+    let key = data.join("keys/push.pk8");
+    let settings = dir.path().join("throng.toml");
+    fs::write(&settings, "push.enabled = false").expect("written");
+    assert_eq!(Node::start(&data, &["--shards=1", "--config", path(&settings)]).terminate(), Some(0));
+    assert!(!key.exists());
+    assert_eq!(Node::start(&data, &["--shards=1"]).terminate(), Some(0));
+
+    fs::remove_file(&key).expect("removed");
+    let before = contents(&data);
+    let words = ["push.pk8 is missing", "Put it back", "PUSH_KEY_USED"];
+    assert_refused(&rig::throng(&["config", "check", "--data-dir", path(&data)]), 2, &words);
+    assert_refused(&rig::run(&mut rig::serve(&data)), 2, &words);
+    assert_eq!(contents(&data), before);
+
+    fs::remove_file(data.join("PUSH_KEY_USED")).expect("removed");
+    let _node = Node::start(&data, &["--shards=1"]);
+    assert!(key.exists());
+}
+
+#[test]
 fn a_node_draws_no_keys_for_a_running_cluster() {
     let dir = tempfile::tempdir().expect("a directory");
     let [first, second] = [(); 2].map(|()| rig::own_address());

@@ -72,6 +72,7 @@ fn is_own(path: &Path) -> bool {
 fn check_keys(config: &Config) -> Result<(), Failure> {
     let [certificate, key] = [DEV_CERT_FILE, DEV_KEY_FILE].map(|name| config.keys.join(name));
     token_key::require_for_data(&config.keys)?;
+    push::require_used_key(config)?;
     Tokens::load(&config.keys, config.tokens.clone())?;
     throng_tokens::shared_secret(&config.keys)?;
     throng_tokens::not_before::read(&config.keys)?;

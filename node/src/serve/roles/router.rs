@@ -99,6 +99,7 @@ impl RouterRole {
         let found = format_of(config)?;
         if found.is_some() {
             token_key::require_for_data(&config.keys)?;
+            super::push::require_used_key(config)?;
         } else if !config.join.is_empty() {
             token_key::require_for_cluster(config)?; // before it registers
         }

@@ -17,6 +17,10 @@ use crate::error::Failure;
 use crate::random::random_u64;
 use crate::settings::config::Config;
 
+/// An empty file in the data directory: browsers may have subscribed with the key. Without it, a lost key could not be told
+/// from notifications that are turned on for the first time.
+const KEY_USED_FILE: &str = "PUSH_KEY_USED";
+
 /// The running service.
 pub(crate) struct PushRole {
     service: Service,
@@ -33,6 +37,10 @@ impl PushRole {
             return Ok(None);
         }
         make_key(&config.keys)?;
+        let used = config.data_dir.join(KEY_USED_FILE);
+        if !used.exists() {
+            write_private(&used, b"")?;
+        }
         let figures = Arc::<Figures>::default();
         let service = start_service(config, &Credentials::load(config)?, &figures, move |report| {
             router.of(router.loops().of_report(&report)).send(RouterInput::Push(report))
@@ -97,6 +105,23 @@ pub(super) fn existing_key(keys: &Path) -> Result<VapidKey, Failure> {
     let lack =
         || Failure::Config(format!("{} is missing; copy it from a node with a router", path.display()));
     read_key(keys)?.ok_or_else(lack)
+}
+
+/// Checks that a node has not lost its key. Push services refuse what another key signs, and browsers do not notice that.
+///
+/// # Errors
+/// [`Failure::Config`] with the ways to go on.
+pub(super) fn require_used_key(config: &Config) -> Result<(), Failure> {
+    let used = config.data_dir.join(KEY_USED_FILE);
+    if !config.push.enabled || !used.exists() || read_key(&config.keys)?.is_some() {
+        return Ok(());
+    }
+    Err(Failure::Config(format!(
+        "{} is missing, but browsers have subscribed with it. Put it back, from another node or your copy. If it is lost, \
+         delete {} to get a new key. Browsers then get no notifications until they subscribe again",
+        config.keys.join(PUSH_KEY_FILE).display(),
+        used.display()
+    )))
 }
 
 /// Creates the key unless it exists.
