@@ -48,6 +48,7 @@ impl Sources {
         health.extend(self.merges().map(|merges| (Component::Merges, stall(merges))));
         health.extend(self.push.as_ref().map(|push| (Component::Push, push.outage())));
         health.extend(self.peer_tls.as_ref().map(|tls| (Component::Certificate, expiry(tls.life()))));
+        health.extend(self.program.scrub().map(|scrub| (Component::Scrub, damage(scrub.errors))));
         if let Some(index) = self.program.search() {
             let lag = || format!("its index is {} s behind the messages", index.lag_ms / 1_000);
             let failure = health.entry(Component::Search).or_default();
@@ -87,6 +88,12 @@ fn expiry(life: CertificateLife) -> Option<String> {
             "its certificate has expired, so new links fail; issue one with `throng cluster certs`".to_owned()
         }
         hours => format!("its certificate expires within {hours} h; run `throng cluster renew`"),
+    })
+}
+
+fn damage(errors: u64) -> Option<String> {
+    (errors > 0).then(|| {
+        "a scrub has found wrong checksums, and its log names the files; replace the node".to_owned()
     })
 }
 

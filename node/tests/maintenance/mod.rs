@@ -144,8 +144,10 @@ fn verify_compares_replicas_and_names_the_node_and_the_file_that_is_damaged() {
     assert_refused(&said, 1, &["shards have replicas that differ"]);
     let metrics = cluster.metrics(1);
     assert!(metrics.contains("\nthrong_scrub_last_errors 1\n"), "{metrics}");
+    assert!(metrics.contains("\nthrong_component_healthy{component=\"scrub\"} 0\n"), "{metrics}");
     let metrics = cluster.metrics(0);
     assert!(metrics.contains("\nthrong_scrub_last_errors 0\n"));
+    assert!(metrics.contains("\nthrong_component_healthy{component=\"scrub\"} 1\n"), "{metrics}");
     assert!(metrics.contains("\nthrong_suspect_replicas 0\n"), "{metrics}");
     assert!(metrics.contains("\nthrong_raft_messages_dropped_total{reason=\"malformed\"} 0\n"), "{metrics}");
     assert!(metrics.contains("\nthrong_log_over_budget_bytes 0\n"), "{metrics}");
