@@ -328,8 +328,17 @@ fn a_flood_in_one_chat_leaves_an_allowance_for_the_others() {
 
 #[test]
 fn a_webhook_stops_after_410_and_continues_where_it_was_when_it_is_set_again() {
+    assert_waits_until_it_is_set_again(410);
+}
+
+#[test]
+fn a_webhook_pauses_for_as_long_as_its_receiver_asks() {
+    assert_waits_until_it_is_set_again(429);
+}
+
+fn assert_waits_until_it_is_set_again(refusal: u16) {
     let dir = tempfile::tempdir().expect("a directory");
-    let retired = Receiver::refusing(410, |number| number == 0);
+    let retired = Receiver::refusing(refusal, |number| number == 0);
     let failing = Receiver::start(|number| number < 3);
     let (node, _) = start(dir.path(), &allowing(&[&retired.url, &failing.url]));
     let [mut shop, mut ann] = ["--service=shop", "--user=ann"]
@@ -337,7 +346,7 @@ fn a_webhook_stops_after_410_and_continues_where_it_was_when_it_is_set_again() {
     shop.must("PUT", "/v1/webhooks/retired", webhook(&retired.url, None));
     let group = ann.open_group();
     ann.write(&group, "first");
-    await_error(&mut shop, "answered 410");
+    await_error(&mut shop, &format!("answered {refusal}"));
 
     // The three pauses of another webhook are longer than the first one of this webhook would be.
     shop.must("PUT", "/v1/webhooks/failing", webhook(&failing.url, None));

@@ -21,7 +21,7 @@ impl Receiver {
         Self::refusing(500, fails)
     }
 
-    /// Does the same with another status.
+    /// Does the same with another status. 429 asks for a pause of an hour.
     pub(super) fn refusing(refusal: u16, fails: impl Fn(usize) -> bool + Send + 'static) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").expect("a port");
         let url = format!("http://{}/events", listener.local_addr().expect("bound"));
@@ -34,8 +34,11 @@ impl Receiver {
                     events_of(&stream, &mut head.lock().expect("no panic")).filter(|_| !fails(number));
                 let status = if events.is_some() { 200 } else { refusal };
                 accepted.lock().expect("no panic").extend(events.into_iter().flatten());
-                let _ =
-                    write!(stream, "HTTP/1.1 {status} X\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
+                let pause = if status == 429 { "Retry-After: 3600\r\n" } else { "" };
+                let _ = write!(
+                    stream,
+                    "HTTP/1.1 {status} X\r\n{pause}Content-Length: 0\r\nConnection: close\r\n\r\n"
+                );
             }
         });
         receiver

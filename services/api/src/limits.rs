@@ -162,6 +162,9 @@ pub const DELIVERY_SLOW: Duration = Duration::from_secs(2);
 pub const DELIVERY_PAUSES: Backoff =
     Backoff { min: Duration::from_millis(500), max: Duration::from_secs(300) };
 
+/// The longest `Retry-After` of a receiver that is followed. Its events wait meanwhile, and retention may drop them.
+pub const DELIVERY_RETRY_AFTER_MAX: Duration = Duration::from_hours(1);
+
 /// Shards that are asked at a time how much a user stores.
 pub const USAGE_SHARDS_IN_FLIGHT: usize = 32;
 

@@ -98,16 +98,16 @@ impl Endpoint {
         Ok((response.status(), self.read(requests, response.into_body(), DOCUMENT_BYTES_MAX).await?))
     }
 
-    /// Sends a body for a caller who needs only the status.
+    /// Sends a body for a caller who needs only the head of the answer.
     ///
     /// # Errors
     /// The network or the host failed before the status arrived.
-    pub async fn notify(&mut self, body: Bytes) -> io::Result<StatusCode> {
+    pub async fn notify(&mut self, body: Bytes) -> io::Result<Response<()>> {
         let (requests, response) = self.send(Method::POST, body).await?;
-        let status = response.status();
-        let drained = self.read(requests, response.into_body(), ANSWER_BYTES_MAX);
+        let (head, body) = response.into_parts();
+        let drained = self.read(requests, body, ANSWER_BYTES_MAX);
         let _ = tokio::time::timeout(DRAIN_TIME_MAX, drained).await;
-        Ok(status)
+        Ok(Response::from_parts(head, ()))
     }
 
     async fn send(&mut self, method: Method, body: Bytes) -> io::Result<(Requests, Response<Incoming>)> {

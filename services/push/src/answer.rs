@@ -37,7 +37,7 @@ impl LastLogged {
 }
 
 /// Reads `Retry-After`: seconds or a date (RFC 9110 §10.2.3).
-pub(crate) fn retry_after<B>(response: &Response<B>) -> Option<Duration> {
+pub fn retry_after<B>(response: &Response<B>) -> Option<Duration> {
     let wish = response.headers().get(RETRY_AFTER)?.to_str().ok()?;
     let seconds = wish.parse().ok().map(Duration::from_secs);
     seconds.or_else(|| httpdate::parse_http_date(wish).ok()?.duration_since(SystemTime::now()).ok())

@@ -17,6 +17,7 @@ mod providers;
 mod request;
 mod service;
 
+pub use answer::retry_after;
 pub use apps::{ApnsSettings, App, AppSettings};
 pub use keys::{Identity, VapidKey};
 pub use options::{Options, Webhook};

@@ -5,7 +5,7 @@ use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 use std::time::Duration;
 
-use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
+use axum::http::{HeaderMap, HeaderName, HeaderValue, Response, StatusCode, header};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use ring::hmac;
@@ -13,7 +13,7 @@ use throng_api_core::Bearer;
 use throng_database::fair_semaphore::for_client;
 use throng_database::{Lane, Outgoing, Turn};
 use throng_outbound::Endpoint;
-use throng_push::signature;
+use throng_push::{retry_after, signature};
 use throng_runtime::unix_millis;
 use throng_wire::{Code, UserId};
 use tokio::task::JoinSet;
@@ -25,8 +25,8 @@ use crate::app::caller::Caller;
 use crate::app::counters::WebhookEvent;
 use crate::app::integrations::hash_of;
 use crate::limits::{
-    DELIVERIES_PER_LANE, DELIVERY_PAUSES, DELIVERY_PREPARATION_MAX, DELIVERY_SLOW, DELIVERY_TIME_MAX,
-    QUEUE_EVERY, WEBHOOK_SECRET_BYTES,
+    DELIVERIES_PER_LANE, DELIVERY_PAUSES, DELIVERY_PREPARATION_MAX, DELIVERY_RETRY_AFTER_MAX, DELIVERY_SLOW,
+    DELIVERY_TIME_MAX, QUEUE_EVERY, WEBHOOK_SECRET_BYTES,
 };
 use crate::problem::Problem;
 use crate::random::{random_hex, rng};
@@ -130,6 +130,7 @@ async fn take_turn(
         };
     }
     let mut gone = None;
+    let mut pause_min = Duration::ZERO;
     let outcome = match batch {
         None => Err(REVOKED.to_owned()),
         Some(Batch { cursors, has_left_out: true, .. }) if !posts => {
@@ -145,13 +146,16 @@ async fn take_turn(
         Some(Batch { events, cursors, .. }) if events.is_empty() => Ok(cursors),
         Some(Batch { events, cursors, .. }) => {
             match timeout(DELIVERY_TIME_MAX, post(app, hook, &events, kept)).await {
-                Ok(Ok(status)) if status.is_success() => Ok(cursors),
+                Ok(Ok(answer)) if answer.status().is_success() => Ok(cursors),
                 // Standard Webhooks, "Delivery success and failure"
-                Ok(Ok(StatusCode::GONE)) => {
+                Ok(Ok(answer)) if answer.status() == StatusCode::GONE => {
                     gone = Some(hook.url.clone());
                     Err(GONE.to_owned())
                 }
-                Ok(Ok(status)) => Err(format!("The request failed: the receiver answered {status}.")),
+                Ok(Ok(answer)) => {
+                    pause_min = retry_after(&answer).unwrap_or_default().min(DELIVERY_RETRY_AFTER_MAX);
+                    Err(format!("The request failed: the receiver answered {}.", answer.status()))
+                }
                 Ok(Err(error)) => Err(format!("The request failed: {error}.")),
                 Err(_) => {
                     Err(format!("The receiver did not answer within {} s.", DELIVERY_TIME_MAX.as_secs()))
@@ -167,7 +171,7 @@ async fn take_turn(
             // The path of a URL may be a secret.
             let host = hook.url.split(['/', '?']).nth(2).unwrap_or_default();
             app.counters.count_webhook(WebhookEvent::Failed, Some(hook.owner), &format!("{host}: {error}"));
-            let pause = DELIVERY_PAUSES.delay(hook.failures, Duration::ZERO, &mut rng());
+            let pause = DELIVERY_PAUSES.delay(hook.failures, pause_min, &mut rng());
             Turn { cursors: Vec::new(), error: Some(error), pause, lane, gone }
         }
     }
@@ -178,7 +182,7 @@ async fn post(
     hook: &Outgoing,
     events: &[String],
     kept: &mut Option<(String, Endpoint)>,
-) -> io::Result<StatusCode> {
+) -> io::Result<Response<()>> {
     let body =
         format!(r#"{{"type":"events","tenant":{},"events":[{}]}}"#, hook.owner.tenant.0, events.join(","));
     let target = format!("{}\n{}", hook.url, hook.headers);
@@ -187,12 +191,12 @@ async fn post(
         _ => endpoint(app, &hook.url, &hook.headers)?,
     };
     sign(&mut endpoint, &hook.secret, &hook.id, &body)?;
-    let status = endpoint.notify(body.into()).await?;
-    if status.is_success() {
+    let answer = endpoint.notify(body.into()).await?;
+    if answer.status().is_success() {
         app.counters.count_webhook(WebhookEvent::Delivered, Some(hook.owner), "");
         *kept = Some((target, endpoint));
     }
-    Ok(status)
+    Ok(answer)
 }
 
 /// Sets the headers of Standard Webhooks for a body.
