@@ -34,6 +34,32 @@ fn video(brand: &[u8; 4], padding: usize, more: &[u8]) -> Vec<u8> {
     [kind, samples, movie, boxed(b"uuid", &[&[0xbe; 16], SECRET])].concat()
 }
 
+fn element(id: &[u8], parts: &[&[u8]]) -> Vec<u8> {
+    let contents = parts.concat();
+    [id, &(contents.len() as u16 + 0x4000).to_be_bytes(), &contents].concat()
+}
+
+/// A recording of unknown size, with tags before its frames and behind them.
+fn webm(track_type: u8) -> Vec<u8> {
+    let tags_id = b"\x12\x54\xc3\x67";
+    let position =
+        element(b"\x67\xc8", &[&element(b"\x45\xa3", &[b"LOCATION"]), &element(b"\x44\x87", &[SECRET])]);
+    let tags = element(tags_id, &[&element(b"\x73\x73", &[&position])]);
+    let tracks = element(b"\x16\x54\xae\x6b", &[&element(b"\xae", &[&element(b"\x83", &[&[track_type]])])]);
+    let clusters = element(b"\x1f\x43\xb6\x75", &[FRAMES]).repeat(300);
+    let middle = [&element(b"\xec", &[SECRET])[..], &tracks, &tags, &clusters].concat();
+    let seek_head = |offset: usize| {
+        let position = element(b"\x53\xac", &[&(offset as u32).to_be_bytes()]);
+        element(
+            b"\x11\x4d\x9b\x74",
+            &[&element(b"\x4d\xbb", &[&element(b"\x53\xab", &[tags_id]), &position])],
+        )
+    };
+    let header = element(b"\x1a\x45\xdf\xa3", &[&element(b"\x42\x82", &[b"webm"])]);
+    [header, b"\x18\x53\x80\x67\xff".to_vec(), seek_head(seek_head(0).len() + middle.len()), middle, tags]
+        .concat()
+}
+
 fn places(bytes: &[u8], wanted: &[u8]) -> Vec<usize> {
     bytes.windows(wanted.len()).enumerate().filter(|(_, it)| *it == wanted).map(|(at, _)| at).collect()
 }
@@ -59,12 +85,30 @@ fn a_video_loses_its_position_however_it_is_uploaded() {
 }
 
 #[test]
+fn a_webm_video_loses_its_tags_wherever_they_are() {
+    let mut chat = Chat::start();
+    let whole = webm(1);
+    let cut_off = &whole[..whole.len() - 1];
+    let uploads = [
+        (chat.upload("", &whole).json(201), &whole[..]),
+        (chat.upload_pieces(&whole, 4_000).json(200), &whole[..]),
+        (chat.upload("", cut_off).json(201), cut_off),
+    ];
+    for (file, sent) in uploads {
+        let stored = chat.pass(&file);
+        assert!(!has_secret(&stored) && places(&stored, b"LOCATION").is_empty(), "{file}");
+        assert_eq!(stored.len(), sent.len());
+        assert_eq!(places(&stored, FRAMES), places(sent, FRAMES));
+    }
+}
+
+#[test]
 fn sound_and_a_video_that_is_sent_as_a_file_keep_every_byte() {
     let mut chat = Chat::start();
     let notes = boxed(b"udta", &[b"the name of a song"]);
     let song =
         [boxed(b"ftyp", &[b"mp42\0\0\0\0"]), boxed(b"moov", &[&track(b"soun", &[], &[]), &notes])].concat();
-    for (query, bytes) in [("as_file=true", video(b"mp42", 0, &[])), ("", song)] {
+    for (query, bytes) in [("as_file=true", video(b"mp42", 0, &[])), ("", song), ("", webm(2))] {
         let file = chat.upload(query, &bytes).json(201);
         assert_eq!(chat.pass(&file), bytes);
     }

@@ -1,9 +1,10 @@
-//! Removes the metadata from MP4, QuickTime and 3GP videos (ISO/IEC 14496-12), and with it the position.
+//! Removes the metadata from MP4, QuickTime and 3GP videos (ISO/IEC 14496-12), and from WebM and Matroska, and with it the position.
 //!
 //! Their tables have offsets into the file, so metadata is overwritten where it is, and the size stays. Only the tables are
 //! held in memory. Nothing is decoded, and the rotation is a part of each track.
 
 mod boxes;
+mod matroska;
 mod movie;
 
 use std::ops::Range;
@@ -27,11 +28,11 @@ pub(crate) struct Blanks(Vec<Blank>);
 #[derive(Debug)]
 struct Blank {
     range: Range<u64>,
-    text: &'static [u8],
+    text: [u8; 16],
 }
 
 impl Media {
-    /// Finds the metadata of an upload that begins with `first`. There is none unless it is a video, and is not sent as a file.
+    /// Finds the metadata of an upload that begins with `first`. Only a video that is not sent as a file has any.
     pub(crate) async fn video_metadata(
         &self,
         upload: &Upload,
@@ -39,7 +40,8 @@ impl Media {
         read: impl Fn(Range<u64>) -> BoxStream<'static, Result<Bytes, Error>>,
     ) -> Result<Blanks, Error> {
         let mut blanks = Blanks::default();
-        if upload.as_file || !may_be_video(first) {
+        let is_matroska = first.starts_with(matroska::MAGIC);
+        if upload.as_file || !(is_matroska || may_be_video(first)) {
             return Ok(blanks);
         }
         let _memory = turn(&self.quick_photos).await?;
@@ -48,6 +50,9 @@ impl Media {
             let mut blocks = Blocks::new(read(range));
             async move { blocks.next(length).await.map(Bytes::from) }
         };
+        if is_matroska {
+            return matroska::scan(upload.size, load).await;
+        }
         let mut start = 0;
         let mut tables_bytes = 0;
         let mut has_pictures = false;
@@ -126,10 +131,12 @@ impl Blanks {
         self.add(found.contents.clone(), b"")
     }
 
-    fn add(&mut self, range: Range<u64>, text: &'static [u8]) -> Result<(), Error> {
+    fn add(&mut self, range: Range<u64>, beginning: &[u8]) -> Result<(), Error> {
         if self.0.len() >= VIDEO_BLANKS_MAX {
             return Err(unremovable());
         }
+        let mut text = [0; 16];
+        text[..beginning.len()].copy_from_slice(beginning);
         self.0.push(Blank { range, text });
         Ok(())
     }
