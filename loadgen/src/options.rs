@@ -26,7 +26,6 @@ pub(crate) struct Route {
     pub(crate) transport: Vec<String>,
     /// Regions that the sessions name to discovery, with their shares, such as eu=5,us=3,asia=1.
     #[arg(long, value_delimiter = ',', value_name = "NAME[=WEIGHT]")]
-    #[serde(default)]
     pub(crate) region: Vec<String>,
     /// Number of new sessions per second of a generator while it connects.
     #[arg(long, default_value_t = 2000, value_name = "N")]
@@ -36,7 +35,6 @@ pub(crate) struct Route {
     pub(crate) connect_timeout: Option<Duration>,
     /// Lifetime of the tokens, at least 4s. Sessions renew them without reconnecting. Default: a day.
     #[arg(long, value_parser = duration, value_name = "TIME")]
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) token_ttl: Option<Duration>,
     /// A run is void if the p99 of the generator's own delay is above this.
     #[arg(long, default_value = "20ms", value_parser = duration, value_name = "TIME")]

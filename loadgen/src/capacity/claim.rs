@@ -35,7 +35,6 @@ pub(super) struct Record {
     /// The profile with the sessions and the read ratio of the search.
     pub(super) profile: Profile,
     /// All trials. The last one ran at the claimed rate.
-    #[serde(default)]
     pub(super) trials: Vec<Trial>,
 }
 

@@ -14,7 +14,6 @@ use crate::limits::{RETRY_AFTER_MAX_S, SKEW_MAX_S};
 
 /// The contents of a row.
 #[derive(Default, Deserialize, Serialize)]
-#[serde(default)]
 pub(crate) struct Record {
     /// The credentials at the authority, as JSON.
     pub(crate) account: Option<String>,

@@ -22,7 +22,6 @@ pub struct IncidentList {
 
 /// A time in which the headline was not OK, with the fields of its [`crate::overview::Diagnosis`].
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default)]
 pub struct Incident {
     pub began_unix_ms: u64,
     /// The last time at which it is known to have lasted.
