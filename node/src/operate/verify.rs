@@ -148,7 +148,11 @@ fn show_missing(census: &Census) -> Vec<String> {
     missing.iter().for_each(|missing| outln!("MISSING: {missing}"));
     let (silent, others): (Vec<Missing>, Vec<Missing>) =
         missing.into_iter().partition(|missing| missing.fault == Fault::Silent);
-    let mut failures = Vec::from_iter(others.first().map(|first| format!("replicas are missing: {first}")));
+    let mut failures = Vec::from_iter(
+        others
+            .first()
+            .map(|first| format!("replicas are missing: {first}; repeat this after `throng cluster wait`")),
+    );
     if !silent.is_empty() {
         let nodes: Vec<String> = silent.iter().map(|missing| missing.node.to_string()).collect();
         failures.push(format!(

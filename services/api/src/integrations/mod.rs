@@ -77,7 +77,8 @@ pub(crate) async fn run(
 }
 
 async fn check_key(app: &App, key: &str, parts: &Parts) -> Result<UsedKey, Problem> {
-    let unknown = || Problem::new(Code::TOKEN_INVALID, "This key is wrong, has expired or was revoked.");
+    let sentence = "This key is wrong, has expired or was revoked. A new password of its owner also ends it. Create a new key.";
+    let unknown = || Problem::new(Code::TOKEN_INVALID, sentence);
     let device = key.split('_').nth(1).and_then(|id| id.parse().ok()).ok_or_else(unknown)?;
     let (subject, granted) = app.store().await?.key(device, &hash_of(key)).await?.ok_or_else(unknown)?;
     match scopes::of_key(parts.method.as_str(), route(parts)) {

@@ -51,7 +51,7 @@ pub enum InvalidUrl {
     List,
     /// It has the position of the parameter, whose name may be a part of a password.
     #[error(
-        "has a parameter that is not known (number {0}); remove it, or write ? and & in a password as %3F and %26"
+        "has a parameter that is not known (number {0}); remove it, use its name in libpq, or write ? and & in a password as %3F and %26"
     )]
     Unknown(usize),
     #[error("has {name}, which is not supported with this value; {step}")]

@@ -7,8 +7,8 @@ use std::io;
 use std::net::IpAddr;
 use std::sync::Arc;
 
-use rustls::ClientConfig;
 use rustls::pki_types::ServerName;
+use rustls::{CertificateError, ClientConfig};
 use sqlx::ConnectOptions;
 use sqlx::postgres::{PgConnectOptions, PgConnection};
 use tokio::io::{AsyncReadExt, AsyncWriteExt, copy, split};
@@ -53,7 +53,16 @@ async fn handshake(
         return Err(sqlx::Error::Tls("the server does not support TLS".into()));
     }
     let connected = TlsConnector::from(Arc::clone(config)).connect(name, stream).await;
-    connected.map_err(|error| sqlx::Error::Tls(error.into()))
+    connected.map_err(explain)
+}
+
+fn explain(error: io::Error) -> sqlx::Error {
+    let cause = error.get_ref().and_then(|cause| cause.downcast_ref::<rustls::Error>());
+    if matches!(cause, Some(rustls::Error::InvalidCertificate(CertificateError::UnknownIssuer))) {
+        let step = "add its authority to sslrootcert or ~/.postgresql/root.crt, or write sslrootcert=system for a public one";
+        return sqlx::Error::Tls(format!("{error}; {step}").into());
+    }
+    sqlx::Error::Tls(error.into())
 }
 
 /// An abstract socket has no permissions, and another process must not borrow this one's certificate.
