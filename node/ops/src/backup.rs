@@ -60,10 +60,10 @@ pub struct Made {
     pub folder: Option<String>,
 }
 
-/// What a node knows about the backups of its cluster, in `/status`.
+/// A node's record of the backups of its cluster, in `/status`.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct BackupsView {
-    /// The time since the last complete backup began. If there is none, for how long the node has waited for one.
+    /// The time since the last complete backup began. Before the first backup, how long the node has waited for it.
     pub age_ms: u64,
     /// Whether there is one.
     pub is_made: bool,

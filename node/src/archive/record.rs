@@ -1,4 +1,4 @@
-//! What a node knows about the backups of its cluster, in its data directory.
+//! The record of the cluster's backups, which each node keeps in its data directory.
 
 use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
@@ -82,7 +82,7 @@ impl BackupRecord {
         })
     }
 
-    /// Notes that the cluster from which this one was restored has ended. Returns false if there is none.
+    /// Notes that the cluster from which this one was restored has ended. Returns false if this one was not restored.
     pub(crate) fn note_origins_gone(&self) -> io::Result<bool> {
         if lock(&self.stored).origins.is_empty() {
             return Ok(false);

@@ -55,7 +55,7 @@ impl Secret {
         Ok(Self { path: path.to_owned(), forms, stretched: RefCell::default() })
     }
 
-    /// Returns a key for each form of the secret, by PBKDF2-HMAC-SHA256. There is none if the rounds are out of range.
+    /// Returns a key for each form of the secret, by PBKDF2-HMAC-SHA256. Returns no key if the rounds are out of range.
     pub(super) fn keys<'a>(&'a self, salt: &'a [u8], rounds: u32) -> impl Iterator<Item = [u8; 32]> + 'a {
         let rounds = NonZeroU32::new(rounds).filter(|rounds| rounds.get() <= ROUNDS_MAX);
         self.forms.iter().enumerate().filter_map(move |(place, form)| {

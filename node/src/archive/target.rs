@@ -225,7 +225,7 @@ fn claim(dir: &Path) -> io::Result<bool> {
     File::options().write(true).create_new(true).mode(0o600).open(dir.join(UNFINISHED)).map(|_| true)
 }
 
-/// Some network and FUSE file systems cannot do that, and say so. They would otherwise take no backup at all.
+/// Some network and FUSE file systems return an error for that. They would otherwise take no backup at all.
 fn sync_directory(dir: &File) -> io::Result<()> {
     match dir.sync_all() {
         Err(error) if matches!(error.kind(), ErrorKind::InvalidInput | ErrorKind::Unsupported) => Ok(()),

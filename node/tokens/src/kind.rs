@@ -8,7 +8,7 @@ use serde_json::{Map, Value};
 /// Claims that OpenID Connect Core defines for ID tokens (§2, §3.1.3.6, §3.3.2.11).
 const IDENTITY_CLAIMS: [&str; 4] = ["nonce", "auth_time", "at_hash", "c_hash"];
 
-/// What a token was issued for.
+/// The purpose for which a token was issued.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Kind {
     Access,

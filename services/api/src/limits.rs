@@ -495,7 +495,7 @@ pub const REPORTED_MESSAGES_MAX: usize = 10;
 /// Their texts together.
 pub const REPORTED_TEXT_BYTES: usize = 16 * 1024;
 
-/// A moderator who leaves the oldest report open is told of further ones at most this often.
+/// A moderator who leaves the oldest report open is notified of further ones at most this often.
 pub const REPORT_NOTICE_EVERY: Duration = Duration::from_hours(1);
 
 /// The comment of a report.

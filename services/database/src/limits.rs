@@ -133,7 +133,7 @@ pub const UNDELIVERED_KEEP_MAX: Duration = Duration::from_hours(7 * 24);
 /// Open reports of one person. With 20 KB each, an account can store 400 KB.
 pub const OPEN_REPORTS_PER_PERSON: u64 = 20;
 
-/// The moderators and admins who are told of a report. Each costs a query and three commands.
+/// The moderators and admins who are notified of a report. Each costs a query and three commands.
 pub const STAFF_NOTIFIED_MAX: u32 = 100;
 
 /// How long a report about an erased person waits for a moderator. Its copies must not outlast the erasure forever.

@@ -63,7 +63,7 @@ pub(super) fn print(args: &RestoreArgs, source: &Source, plan: &Plan, accounts: 
         "retention deletes nothing until you run `throng confirm-restore`; the rules of `throng user retention` are as in the backup"
     );
     outln!(
-        "make a backup once the cluster serves: only then does it record erasures and legal holds in a ledger of its own"
+        "make a backup once the cluster serves: only then does it record erasures and legal holds in a new ledger"
     );
     match choices.keeps_webhooks {
         _ if choices.accounts != Accounts::Fill => {}

@@ -40,7 +40,7 @@ struct List {
     more: bool,
 }
 
-/// What has become of a file.
+/// The outcome of the download of a file.
 enum Download {
     Stored,
     /// Its message was deleted after it had been read.

@@ -1,4 +1,4 @@
-//! What a process knows about the rules of the others, and which values follow from that.
+//! The rules that the other processes have reported, and the values that follow from them.
 
 use std::collections::BTreeMap;
 use std::time::Instant;

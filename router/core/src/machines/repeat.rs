@@ -15,7 +15,7 @@ use crate::fatal::Fatal;
 use crate::limits::RECOUNT_MEMBERS;
 use crate::state::keys;
 
-/// What has happened in the cluster that a backup is of.
+/// The erasures and changes of holds that came after a backup.
 #[derive(Debug, Default)]
 pub struct Repeats {
     /// When the hold of each channel was set or lifted, oldest first.

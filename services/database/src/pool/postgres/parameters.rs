@@ -22,7 +22,7 @@ enum Use {
 const REMOVE: &str = "remove it";
 const VERIFY: &str = "replace it with sslmode=verify-full";
 
-/// The parameters of libpq, each with its variable. That is empty if there is none, or if the driver reads it.
+/// The parameters of libpq, each with its variable. The variable is left empty if libpq has none, or if the driver reads it.
 const KNOWN: &[(&str, &str, Use)] = &[
     ("host", "", Use::Driver),
     ("hostaddr", "PGHOSTADDR", Use::Driver),

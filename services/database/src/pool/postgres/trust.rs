@@ -109,7 +109,7 @@ fn tunnel(parameters: &Parameters, file: &Path, checks_name: bool) -> Result<Tru
 }
 
 /// Returns the certificate and the key with which this process identifies itself. Errors do not quote these paths, because
-/// the key itself may stand in their place.
+/// a URL may contain the key itself instead.
 fn client_files(parameters: &Parameters) -> Result<Option<(&Path, &Path)>, InvalidUrl> {
     match (parameters.get("sslcert"), parameters.get("sslkey")) {
         (Some(chain), Some(key)) => Ok(Some((Path::new(chain), Path::new(key)))),
