@@ -55,6 +55,10 @@ impl Bucket {
         self.wait(self.archive.size(name))
     }
 
+    pub(crate) fn last_written_ms(&self, folder: &str) -> io::Result<Option<i64>> {
+        self.wait(self.archive.last_written_ms(folder))
+    }
+
     fn wait<T>(&self, work: impl Future<Output = Result<T, Error>>) -> io::Result<T> {
         self.runtime.block_on(work).map_err(|error| match error {
             Error::NotFound => ErrorKind::NotFound.into(),

@@ -6,6 +6,7 @@ mod delta;
 pub(crate) mod manifest;
 pub(crate) mod name;
 pub(crate) mod part;
+mod reader;
 pub(crate) mod record;
 pub(crate) mod repository;
 pub(crate) mod rows;

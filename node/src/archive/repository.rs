@@ -9,6 +9,7 @@ use throng_media::Location;
 use super::bucket::Bucket;
 use super::manifest::{INCOMPLETE, MANIFEST};
 use super::name::Name;
+use super::reader::Reader;
 use crate::error::Failure;
 
 pub(crate) enum Repository {
@@ -38,15 +39,19 @@ impl Repository {
         }
     }
 
-    /// Returns the backups of a series, complete or not, the oldest first.
-    pub(crate) fn backups(&self) -> io::Result<Vec<Name>> {
-        let names = match self {
+    /// Returns the names of the folders. In a directory, those of the files are among them.
+    pub(crate) fn folders(&self) -> io::Result<Vec<String>> {
+        match self {
             Self::Folder(dir) => fs::read_dir(dir)?
                 .map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned()))
                 .collect(),
             Self::Bucket(bucket) => bucket.folders(),
-        };
-        let mut names: Vec<_> = names?.iter().filter_map(|name| Name::parse(name)).collect();
+        }
+    }
+
+    /// Returns the backups of a series, complete or not, the oldest first.
+    pub(crate) fn backups(&self) -> io::Result<Vec<Name>> {
+        let mut names: Vec<_> = self.folders()?.iter().filter_map(|name| Name::parse(name)).collect();
         names.sort_unstable();
         Ok(names)
     }
@@ -70,16 +75,19 @@ impl Repository {
         self.size(&format!("{name}/{INCOMPLETE}")).is_err_and(|error| error.kind() == ErrorKind::NotFound)
     }
 
-    /// Keeps the series from deleting the backup in this directory until the file is closed. S3 and some network file systems
-    /// have no locks.
+    /// Keeps the series from deleting the backup in this directory until the file is closed. Some network file systems have
+    /// no locks, and S3 needs a [`Reader`].
     pub(super) fn mark_as_read(&self) -> Option<File> {
         let Self::Folder(dir) = self else { return None };
         File::open(dir.join(MANIFEST)).ok().filter(|file| file.try_lock_shared().is_ok())
     }
 
-    /// Whether a command has called [`Repository::mark_as_read`] for a backup of this series.
+    /// Whether a command has marked a backup of this series as one that it reads.
     pub(crate) fn is_being_read(&self, name: &Name) -> bool {
-        let Self::Folder(dir) = self else { return false };
+        let dir = match self {
+            Self::Folder(dir) => dir,
+            Self::Bucket(bucket) => return Reader::exists(bucket, name),
+        };
         // NFS gives this lock only to a writer.
         let manifest = File::options().write(true).open(dir.join(format!("{name}/{MANIFEST}")));
         manifest.is_ok_and(|file| matches!(file.try_lock(), Err(TryLockError::WouldBlock)))

@@ -6,13 +6,14 @@ use std::rc::Rc;
 
 use throng_media::Location;
 use throng_ops::backup::ChainKey;
-use throng_runtime::outln;
+use throng_runtime::{errln, outln};
 use throng_wire::frame::Blob;
 
 use super::blobs::{self, Blobs};
 use super::manifest::{self, Base, Checksum, KEYS, MANIFEST, Manifest, list_name, part_name, stored_name};
 use super::name::Name;
 use super::part::Part;
+use super::reader::Reader;
 use super::repository::Repository;
 use super::seal::Sealer;
 use super::secret::Secret;
@@ -26,6 +27,7 @@ pub(crate) struct Source {
     chain: Vec<Stored>,
     /// See [`Repository::mark_as_read`].
     _mark: Option<File>,
+    _reader: Option<Reader>,
 }
 
 /// The files of one backup.
@@ -40,7 +42,7 @@ pub(crate) struct Stored {
 }
 
 impl Source {
-    /// Opens a backup, or the newest one of a series.
+    /// Opens a backup, or the newest one of a series, for a restore or a check.
     ///
     /// # Errors
     /// [`Failure::Runtime`] if a manifest is missing, damaged or of another version, or the series has several clusters.
@@ -53,7 +55,7 @@ impl Source {
         };
         let failed = |error| Failure::runtime(location, error);
         let Some(newest) = repository.last_finished(names.iter()).map_err(failed)? else {
-            return Self::at(location);
+            return Self::at(location).map(Self::with_reader);
         };
         // The newest one may be that of a node which has started with an empty disk, or of a drill.
         let manifest = |name: &Name| Self::manifest_at(&location.join(&name.to_string())).ok();
@@ -76,7 +78,18 @@ impl Source {
         }
         let newest = location.join(&newest.to_string());
         outln!("the newest backup is {newest}");
-        Self::at(&newest)
+        Self::at(&newest).map(Self::with_reader)
+    }
+
+    /// Credentials that can only read are enough for a restore.
+    fn with_reader(self) -> Self {
+        let location @ Location::Bucket(_) = &self.newest().location else { return self };
+        let reader = Reader::begin(location).inspect_err(|why| {
+            errln!(
+                "`throng backup --keep` may delete the backup meanwhile, because it cannot be marked: {why}"
+            );
+        });
+        Self { _reader: reader.ok(), ..self }
     }
 
     /// Opens exactly this backup.
@@ -84,7 +97,7 @@ impl Source {
         let mut chain = vec![Stored::at(location)?];
         let _mark = chain[0].repository.mark_as_read();
         if chain[0].manifest.base.is_none() {
-            return Ok(Self { chain, _mark });
+            return Ok(Self { chain, _mark, _reader: None });
         }
         let series = location.parent();
         let repository = Rc::new(Repository::new(&series)?);
@@ -100,7 +113,7 @@ impl Source {
             }
             chain.insert(0, base);
         }
-        Ok(Self { chain, _mark })
+        Ok(Self { chain, _mark, _reader: None })
     }
 
     /// Authenticates an encrypted backup with those before it, and makes them readable.
@@ -157,6 +170,10 @@ impl Source {
 
     pub(crate) fn manifest(&self) -> &Manifest {
         &self.newest().manifest
+    }
+
+    pub(crate) fn location(&self) -> &Location {
+        &self.newest().location
     }
 
     pub(crate) fn len(&self) -> usize {

@@ -162,8 +162,12 @@ impl Archive {
     /// # Errors
     /// [`Error::NotFound`], [`Error::TooLong`] if the file has more than `bytes_max`, or a failure of the store or the writer.
     pub async fn download(&self, name: &str, bytes_max: u64, mut out: impl Write) -> Result<(), Error> {
-        let chunks = self.0.objects.get(&self.path(name)).await?.into_stream().err_into();
-        let mut chunks = crate::upload::at_most(bytes_max, chunks);
+        let object = self.0.open(self.path(name)).await?;
+        let size = object.size;
+        if size > bytes_max {
+            return Err(Error::TooLong);
+        }
+        let mut chunks = object.read(0..size);
         while let Some(chunk) = chunks.try_next().await? {
             out.write_all(&chunk)?;
         }
@@ -195,6 +199,15 @@ impl Archive {
     /// [`Error::NotFound`], or a failure of the store.
     pub async fn size(&self, name: &str) -> Result<u64, Error> {
         Ok(self.0.open(self.path(name)).await?.size)
+    }
+
+    /// Returns when the newest file in a folder was written, in Unix milliseconds by the clock of the store.
+    ///
+    /// # Errors
+    /// A failure of the store.
+    pub async fn last_written_ms(&self, folder: &str) -> Result<Option<i64>, Error> {
+        let files: Vec<_> = self.0.objects.list(Some(&self.path(folder))).try_collect().await?;
+        Ok(files.iter().map(|file| file.last_modified.timestamp_millis()).max())
     }
 
     fn path(&self, name: &str) -> Path {

@@ -58,7 +58,7 @@ pub const S3_BLOB_BYTES_MAX: u64 = 5_000_000_000;
 /// A request to S3 fails after this long without an answer. Sending a part, or a copy within S3, must take less.
 pub const S3_SILENCE_MAX: Duration = Duration::from_secs(60);
 
-/// It also fails if it takes this long as a whole. The longest ones read a file of a backup.
+/// It also fails if it takes this long as a whole. A download then goes on with another request.
 pub const S3_REQUEST_TIME_MAX: Duration = Duration::from_secs(3_600);
 
 /// Difference between the clocks of a process and of S3 above which the store counts as failing.
@@ -69,6 +69,9 @@ pub const S3_RETRIES: usize = 3;
 
 /// Time after which a request to S3 is no longer repeated.
 pub const S3_RETRY_TIME_MAX: Duration = Duration::from_secs(10);
+
+/// Entries of a ledger that are read at the same time. With 20 ms for each, 100,000 take a minute.
+pub const LEDGER_READ_AHEAD: usize = 32;
 
 /// Objects that are looked up ahead of the one that is being packed for a backup.
 pub const PACK_READ_AHEAD: usize = 12;

@@ -6,7 +6,7 @@ use std::time::Instant;
 
 use bytes::Bytes;
 use futures_util::stream::BoxStream;
-use futures_util::{Stream, StreamExt, TryStreamExt, stream};
+use futures_util::{Stream, StreamExt, stream};
 use object_store::local::LocalFileSystem;
 use object_store::path::Path;
 use object_store::{GetOptions, ObjectStore, ObjectStoreExt, PutMode, RetryConfig};
@@ -197,14 +197,31 @@ impl Object {
     pub fn read(self, range: Range<u64>) -> BoxStream<'static, Result<Bytes, Error>> {
         match self.is_local || range.is_empty() {
             true => self.read_in_steps(range).boxed(),
-            false => stream::once(async move {
-                let options = GetOptions { range: Some(range.into()), ..GetOptions::default() };
-                self.objects.get_opts(&self.path, options).await.map(|answer| answer.into_stream())
-            })
-            .try_flatten()
-            .err_into()
-            .boxed(),
+            false => self.read_with_resumption(range).boxed(),
         }
+    }
+
+    /// The time and the retries of a request are limited. So one that fails is replaced, unless it has brought nothing.
+    fn read_with_resumption(self, range: Range<u64>) -> impl Stream<Item = Result<Bytes, Error>> + Send {
+        let no_answer: BoxStream<'static, object_store::Result<Bytes>> = stream::empty().boxed();
+        stream::try_unfold(
+            (self, range, no_answer),
+            |(object, Range { start, end }, mut answer)| async move {
+                if start >= end {
+                    return Ok(None);
+                }
+                let mut next = answer.next().await;
+                if !matches!(next, Some(Ok(_))) {
+                    let options = GetOptions { range: Some((start..end).into()), ..GetOptions::default() };
+                    answer = object.objects.get_opts(&object.path, options).await?.into_stream();
+                    next = answer.next().await;
+                }
+                let chunk =
+                    next.ok_or_else(|| Error::Store("the store has sent an empty answer".into()))??;
+                let rest = start + chunk.len() as u64..end;
+                Ok(Some((chunk, (object, rest, answer))))
+            },
+        )
     }
 
     /// `object_store` would read a file in steps of 8 KiB, each on another thread.
