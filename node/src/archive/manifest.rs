@@ -191,7 +191,12 @@ impl Manifest {
 
     /// Returns [`throng_ops::restore::Choices::origins`] for a restore of this backup.
     pub(crate) fn origins(&self) -> Vec<String> {
-        self.replaced.iter().cloned().chain([name::history(&self.cluster, self.epoch)]).collect()
+        self.replaced.iter().cloned().chain([self.history()]).collect()
+    }
+
+    /// See [`name::history`].
+    pub(crate) fn history(&self) -> String {
+        name::history(&self.cluster, self.epoch)
     }
 
     /// Names what the operator has left out.

@@ -3,6 +3,7 @@
 pub(crate) mod blobs;
 mod bucket;
 mod delta;
+pub(crate) mod ledger_name;
 pub(crate) mod manifest;
 pub(crate) mod name;
 pub(crate) mod part;

@@ -140,6 +140,12 @@ pub(crate) struct RestoreArgs {
     /// Go on if the ledger cannot be read. People who were erased after the backup then return, and later holds are lost.
     #[arg(long)]
     pub(crate) without_ledger: bool,
+    /// Also repeat the erasures and holds of an earlier restore that was confirmed, given by its history epoch.
+    #[arg(long, value_name = "EPOCH,…", value_delimiter = ',')]
+    pub(crate) successor: Vec<u64>,
+    /// Leave out those of an earlier restore, because it was only a drill.
+    #[arg(long, value_name = "EPOCH,…", value_delimiter = ',')]
+    pub(crate) drill: Vec<u64>,
     /// Keep logins, tokens and push subscriptions. Those that ended after the backup become valid again.
     #[arg(long)]
     pub(crate) keep_logins: bool,

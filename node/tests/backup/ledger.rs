@@ -10,7 +10,7 @@ use throng_database::LedgerEntry;
 use super::layout::Layout;
 use super::{assert_done, secret};
 use crate::channels::Person;
-use crate::integrations::{PASSWORD, id_of};
+use crate::integrations::{PASSWORD, id_of, minted, text};
 use crate::rig::{self, Node, Said, throng, wait};
 use crate::{assert_refused, path};
 
@@ -77,6 +77,12 @@ fn await_entry(ledger: &Path) {
     wait("the entry is written", || fs::read_dir(ledger).ok()?.flatten().find(is_entry));
 }
 
+/// Returns the newest entry that has this word.
+fn entry(ledger: &Path, word: &str) -> PathBuf {
+    let all = fs::read_dir(ledger).expect("a ledger").map(|it| it.expect("an entry").file_name());
+    ledger.join(all.filter(|name| name.to_string_lossy().contains(word)).max().expect("such an entry"))
+}
+
 fn log_in_status(node: &Node, name: &str) -> u16 {
     super::people::with_password(node, "/v1/login", name).0
 }
@@ -136,8 +142,115 @@ fn a_restore_that_cannot_read_the_ledger_waits_for_a_confirmation() {
     assert!(!site.at("new").exists());
     assert_done(&site.restore("new", &["--without-ledger"]), &["erased after the backup return"]);
     assert_done(&site.restore("named", &["--ledger", path(&moved)]), &["repeating 1 erasures"]);
-    fs::write(moved.join("1-erased-0-damaged"), "").expect("written");
-    assert_refused(&site.restore("damaged", &["--ledger", path(&moved)]), 1, &["is not an entry"]);
+}
+
+#[test]
+fn a_changed_forged_or_foreign_entry_stops_a_restore_before_it_begins() {
+    let sites @ [site, other] = &[Site::new(), Site::new()];
+    for site in sites {
+        let node = site.start("lost");
+        let group = Person::log_in(&node, "alice").open_group();
+        site.back_up(&node);
+        hold(&node, &group, "on");
+        lose(node);
+    }
+    let ledger = site.ledger();
+    let real = entry(&ledger, "-held-");
+    let signature = fs::read(&real).expect("readable");
+    let mut changed = signature.clone();
+    changed[40] ^= 1;
+    let release = PathBuf::from(path(&real).replace("-held-", "-released-"));
+    let foreign = entry(&other.ledger(), "-held-");
+    let copied = ledger.join(foreign.file_name().expect("a name"));
+    for (file, content) in [
+        (&release, Vec::new()),
+        (&release, signature.clone()),
+        (&copied, fs::read(&foreign).expect("readable")),
+        (&real, changed),
+    ] {
+        fs::write(file, content).expect("written");
+        let name = file.file_name().expect("a name").to_string_lossy();
+        assert_refused(&site.restore("new", &["--without-ledger"]), 1, &["changed or forged", &name]);
+        assert!(!site.at("new").exists());
+        fs::remove_file(file).expect("removed");
+    }
+    assert_refused(&site.restore("new", &["--ledger", path(&other.ledger())]), 1, &["changed or forged"]);
+    fs::write(&real, signature).expect("written back");
+    assert_done(&site.restore("new", &["--without-token-key"]), &["1 changes of legal holds"]);
+}
+
+#[test]
+fn a_hold_in_the_backup_stays_although_its_entry_was_deleted() {
+    let site = Site::new();
+    let node = site.start("lost");
+    let mut alice = Person::log_in(&node, "alice");
+    let group = alice.open_group();
+    let message = alice.write(&group, "evidence");
+    site.back_up(&node);
+    for state in ["on", "off", "on"] {
+        hold(&node, &group, state);
+    }
+    site.back_up(&node);
+    lose(node);
+    fs::remove_file(entry(&site.ledger(), "-held-")).expect("removed");
+    assert_done(&site.restore("new", &[]), &[]);
+    assert_eq!(Person::log_in(&site.start("new"), "alice").ask("DELETE", &message, None).0, 403);
+}
+
+#[test]
+fn a_restore_repeats_the_erasure_of_the_user_of_a_backend_only_in_its_tenant() {
+    let site = Site::new();
+    let node = site.start("lost");
+    let erasure = "/v1/service/users/sub:ann/erasure";
+    let device = json!({"subject": "ann", "device": "0000000000000001"});
+    let backend =
+        |node: &Node, tenant: &str| minted(&node.websocket(), &node.data, &["--service=shop", tenant]);
+    let tenants = ["--tenant=7", "--tenant=8"].map(|tenant| {
+        let token = backend(&node, tenant).must("POST", "/v1/service/tokens", device.clone());
+        let mut ann = Person::connect(&node.websocket(), text(&token["access_token"]));
+        let group = ann.must("POST", "/v1/channels", json!({"class": "group", "members": ["sub:ben"]}));
+        let group = format!("/v1/channels/{}", text(&group["id"]));
+        ann.write(&group, "of ann");
+        (tenant, group)
+    });
+    site.back_up(&node);
+    backend(&node, "--tenant=7").must("POST", erasure, Value::Null);
+    lose(node);
+    assert_done(&site.restore("new", &["--keep-logins"]), &["repeating 1 erasures"]);
+    let node = site.start("new");
+    let kept = tenants.each_ref().map(|(tenant, group)| has(&mut backend(&node, tenant), group, "of ann"));
+    assert_eq!(kept, [false, true]);
+    let mut own = backend(&node, "--tenant=7");
+    wait("the job has finished", || (own.get(erasure)["state"] == "erased").then_some(()));
+    let mint = |(tenant, _): (&str, String)| {
+        backend(&node, tenant).status("POST", "/v1/service/tokens", device.clone())
+    };
+    assert_eq!(tenants.map(mint), [403, 200]);
+}
+
+#[test]
+fn a_second_loss_before_a_new_backup_brings_no_one_back() {
+    let site = Site::new();
+    let node = site.start("lost");
+    let names = ["bob", "carol", "dave", "alice"];
+    let [mut bob, ..] = names.map(|name| Person::log_in(&node, name));
+    site.back_up(&node);
+    leave(&mut bob);
+    lose(node);
+    assert_done(&site.restore("second", &[]), &["repeating 1 erasures"]);
+    let node = site.start("second");
+    let epoch = rig::status(&node.ops()).expect("it answers")["epoch"].to_string();
+    leave(&mut Person::log_in(&node, "carol"));
+    assert_done(&node.operate(&["confirm-restore"]), &["the restore is confirmed\n"]);
+    leave(&mut Person::log_in(&node, "dave"));
+    lose(node);
+
+    assert_refused(&site.restore("third", &[]), 1, &[&format!("--successor {epoch}")]);
+    assert!(!site.at("third").exists());
+    assert_done(&site.restore("original", &["--drill", &epoch]), &["repeating 1 erasures"]);
+    assert_done(&site.restore("third", &["--successor", &epoch]), &["repeating 3 erasures"]);
+    let node = site.start("third");
+    assert_eq!(names.map(|name| log_in_status(&node, name)), [401, 401, 401, 200]);
 }
 
 #[test]
@@ -186,6 +299,12 @@ fn neither_the_erasures_nor_the_tokens_of_a_drill_reach_the_live_cluster() {
     hold(&drill, &group, "on");
     leave(&mut copy);
     assert_eq!(rig::contents(&site.ledger()), ledger);
+
+    // A drill that is confirmed by mistake does not change a restore either.
+    assert_done(&drill.operate(&["confirm-restore"]), &[]);
+    site.back_up(&live);
+    assert_done(&site.restore("new", &[]), &[]);
+    assert_eq!(log_in_status(&site.start("new"), "alice"), 200);
 }
 
 #[test]

@@ -233,6 +233,36 @@ fn the_series_of_every_release_goes_on_encrypted_and_only_with_its_secret() {
 }
 
 #[test]
+fn a_backup_from_before_the_first_ledger_uses_the_one_that_its_cluster_has_begun_since() {
+    let unpacked = Unpacked::new(&releases()[0]);
+    let [data, series, secret, restored, scratch] =
+        ["stopped", "backups", "secret", "restored", "scratch"].map(|name| unpacked.dir.path().join(name));
+    let find = |word: &str| {
+        let entries = file::entries(&series).expect("listed");
+        entries.into_iter().find(|entry| path(entry).contains(word)).expect("there")
+    };
+    let old = find("-incremental");
+    let node = Node::spawn(unpacked.clock.install(rig::serve(&data)), &data, &scratch);
+    let backup = ["backup", path(&series), "--keep=30d", "--secret", path(&secret)];
+    for words in [&backup[..], &["user", "erase", "bob", "--yes"]] {
+        let said = node.operate(words);
+        assert_eq!(said.code, Some(0), "{}", said.stderr);
+    }
+    node.kill();
+
+    let restore = ["restore", path(&old), "--secret", path(&secret), "--data-dir", path(&restored)];
+    let open = find("/ledger-").join("OPEN");
+    fs::remove_file(&open).expect("removed");
+    assert_refused(&rig::throng(&restore), 1, &["nothing was restored", "--without-ledger"]);
+    file::write(&open, "").expect("written");
+    let said = unpacked.run(&restore);
+    assert!(said.contains("repeating 1 erasures") && said.contains("began after the backup"), "{said}");
+    let node = Node::spawn(unpacked.clock.install(rig::serve(&restored)), &restored, &scratch);
+    let login = json!({"name": "bob", "password": record::PASSWORD});
+    assert_eq!(Person::connect(&node.websocket(), "").status("POST", "/v1/login", login), 401);
+}
+
+#[test]
 fn the_version_and_the_status_name_the_commit_and_the_data_format() {
     let version = rig::throng(&["--version"]).stdout;
     let build = version.trim().strip_prefix("throng ").expect("the name");

@@ -40,7 +40,7 @@ use throng_wire::History;
 use tokio::sync::Semaphore;
 
 pub use error::Error;
-pub use ledger::Ledger;
+pub use ledger::{Ledger, LedgerContents, LedgerKeys};
 pub use location::{BadLocation, BucketUrl, Location};
 pub use names::{disposition, file_name, is_picture, served_type};
 pub use signed::{Grant, Signer, Upload};

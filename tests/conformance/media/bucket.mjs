@@ -5,8 +5,9 @@ import { randomBytes } from "node:crypto";
 import fs from "node:fs";
 import http from "node:http";
 import net from "node:net";
+import { buffer } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Node, User, env, eventually, folder, hashOf, listen, throng } from "./rig.mjs";
+import { Node, User, env, eventually, folder, hashOf, listen, throng, throngMeanwhile } from "./rig.mjs";
 
 const PHOTO = Buffer.from("R0lGODlhAQABAIAAAP8AAAAAACwAAAAAAQABAAACAkQBADs=", "base64");
 
@@ -113,6 +114,74 @@ export async function series(s3) {
   const again = await User.start(await Node.start("newest", "node", ""), "/v1/login");
   for (const [message, bytes] of sent) assert.equal(await again.hashOf(message), await hashOf([bytes]));
   await again.node.kill();
+}
+
+/** The node writes its shards and its ledger to S3. A restore then reads them slowly, and over connections that break. */
+export async function encrypted(s3) {
+  const node = await Node.start("sealed", "node", "", "--shards", "1");
+  const user = await User.start(node);
+  const bytes = randomBytes(1_000_000);
+  const message = await user.send(await user.ask("POST", `${user.chat}/files`, bytes));
+  await user.ask("POST", `${user.chat}/messages`, { text: "a known text" });
+  const bob = { name: "bob", password: "correct horse battery staple" };
+  await user.ask("POST", "/v1/accounts", bob);
+  const secret = ["--secret", `${folder}/sealed-secret`];
+  fs.writeFileSync(secret[1], "correct horse battery staple");
+  const ops = ["--ops", node.ready.ops, "--data-dir", node.dir];
+  const back = async () => {
+    const made = throng("backup", `${s3.url}/sealed`, "--keep=1s", "--full-every=1s", ...secret, ...ops);
+    assert.equal(made.status, 0, made.stderr);
+    await sleep(1_100);
+    return made.stdout;
+  };
+  const find = async (pattern) => (await s3.keys("sealed")).find((key) => pattern.test(key));
+  await back();
+  const rows = await find(/\/node-shard-00000.rows$/);
+  assert.doesNotMatch(await s3.ask("GET", `/${rows}`), /a known text/);
+  assert.match(throng("user", "erase", "bob", "--yes", ...ops).stdout, /is erased/);
+
+  const entry = await find(/\/ledger-.*-erased-/);
+  const forged = `/${entry.replace("-erased-", "-left-")}`;
+  const places = ["--data-dir", "unsealed/node", "--accounts-file", "unsealed/accounts.sqlite"];
+  const restore = (url) => throngMeanwhile("restore", `${url}/sealed/${rows.split("/")[1]}`, ...secret, ...places);
+  fs.mkdirSync(`${folder}/unsealed`);
+  await s3.ask("PUT", forged, "x".repeat(64));
+  assert.match((await restore(s3.url)).stderr, /changed or forged/);
+  await s3.ask("DELETE", forged);
+
+  let resume;
+  const paused = new Promise((resolve) => (resume = resolve));
+  const restoring = restore(await unreliable(s3, paused));
+  await eventually(async () => assert(await find(/\/readers\//)));
+  await back();
+  assert.match(await back(), /another command is reading/);
+  resume();
+  const restored = await restoring;
+  assert.match(restored.stdout, /^repeating 1 erasures[^]*^1 files restored/m, restored.stderr);
+  assert.match(await back(), /^deleted /m);
+  assert.equal(await find(new RegExp(rows.split("/")[1])), undefined);
+  await node.kill();
+
+  const again = await User.start(await Node.start("unsealed", "node", ""), "/v1/login");
+  assert.equal(await again.hashOf(message), await hashOf([bytes]));
+  assert.equal((await again.request("POST", "/v1/login", bob)).status, 401);
+  await again.node.kill();
+}
+
+/** A proxy that sends packs only after `paused`, and breaks off after 50 kB. Without an ETag, the S3 library does not resume. */
+async function unreliable(s3, paused) {
+  const server = http.createServer((request, response) => {
+    const { method, url: path, headers } = request;
+    const onward = http.request({ host: "127.0.0.1", port: s3.port, method, path, headers });
+    onward.on("response", async (answer) => {
+      if (method !== "GET" || !path.endsWith(".blobs")) return answer.pipe(response.writeHead(answer.statusCode, answer.headers));
+      const [body] = await Promise.all([buffer(answer), paused]);
+      const { etag, ...fields } = answer.headers;
+      response.writeHead(answer.statusCode, { ...fields, connection: "close" }).end(body.subarray(0, 50_000));
+    });
+    request.pipe(onward).on("error", () => response.destroy());
+  });
+  return `http://127.0.0.1:${await listen(server)}/chat`;
 }
 
 export async function requests(s3) {

@@ -1,7 +1,7 @@
 // Runs all checks. The arguments are the size of the large file in MiB, its cuts, the first step at which the node is
 // killed, and the distance to the next one.
 
-import { backup, bodyLimit, downloads, outage, requests, series, sharedHost, skew, strictStore } from "./bucket.mjs";
+import { backup, bodyLimit, downloads, encrypted, outage, requests, series, sharedHost, skew, strictStore } from "./bucket.mjs";
 import { uploadWithCuts } from "./cuts.mjs";
 import { killAtEachStep } from "./kills.mjs";
 import { S3 } from "./rig.mjs";
@@ -13,6 +13,7 @@ const checks = {
   "an upload to S3 survives cuts": () => uploadWithCuts("bucket", `store = "${s3.url}/cuts"`, { mebibytes, cuts }, () => s3.checkEmpty("cuts")),
   "S3 serves a file only as it was signed, and a copy outlives its original": () => downloads(s3),
   "a backup in S3 has the files, and is refused if it is damaged": () => backup(s3),
+  "an encrypted backup in S3 has a signed ledger, and outlasts a slow restore": () => encrypted(s3),
   "a small upload takes few requests to S3": () => requests(s3),
   "while S3 is down, uploads are refused and text is sent": () => outage(s3),
   "a store that refuses only large bodies, or has another time, is reported": async () => void (await Promise.all([bodyLimit(s3), skew(s3)])),

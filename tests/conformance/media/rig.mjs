@@ -1,7 +1,7 @@
 // Real processes for the checks of this folder: SeaweedFS, nodes, and a user. `./x media` sets the variables.
 
 import assert from "node:assert/strict";
-import { spawn, spawnSync } from "node:child_process";
+import { execFile, spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import fs from "node:fs";
@@ -55,6 +55,13 @@ export async function hashOf(chunks) {
 
 export function throng(...args) {
   return spawnSync(THRONG_BIN, args, { env, cwd: folder, encoding: "utf8", timeout: 600_000 });
+}
+
+/** Like `throng`, but the servers in this process keep answering. */
+export function throngMeanwhile(...args) {
+  return new Promise((resolve) => {
+    execFile(THRONG_BIN, args, { env, cwd: folder, timeout: 600_000 }, (_, stdout, stderr) => resolve({ stdout, stderr }));
+  });
 }
 
 /** SeaweedFS with the bucket `chat`. */

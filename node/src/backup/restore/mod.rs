@@ -66,7 +66,7 @@ pub(crate) fn run(args: &RestoreArgs) -> Result<(), Failure> {
     }
     source.check(!args.without_files)?;
     let (accounts, count) = open_accounts(&source)?.unzip();
-    let ledger = Entries::read(args, manifest)?;
+    let ledger = Entries::read(args, &source)?;
     let choices = Choices {
         origins: manifest.origins(),
         backup: manifest.checksum(),

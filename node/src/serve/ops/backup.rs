@@ -34,7 +34,7 @@ use throng_storage_core::groups::limits::NO_REPLICA;
 use throng_tokens::keyring;
 use throng_wire::frame::Blob;
 use throng_wire::peer::{PeerFrame, SnapshotMessage};
-use throng_wire::{Epoch, History, ShardId, Tenant};
+use throng_wire::{ClusterId, Epoch, History, ShardId, Tenant};
 use tokio::sync::{Notify, mpsc};
 
 use super::Admin;
@@ -59,6 +59,7 @@ type Refusal = (StatusCode, String);
 
 /// The sources of a backup other than the shards.
 pub(crate) struct Source {
+    pub(super) cluster: ClusterId,
     pub(super) epoch: Epoch,
     pub(super) keys: PathBuf,
     pub(super) data_dir: PathBuf,
@@ -74,6 +75,7 @@ impl Source {
         let database = http::database(config);
         let store = http::media(config, history).map(|media| media.store);
         Self {
+            cluster: history.cluster,
             epoch: history.epoch,
             keys: config.keys.clone(),
             data_dir: config.data_dir.clone(),

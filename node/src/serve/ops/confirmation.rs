@@ -1,5 +1,6 @@
 //! The time between a restore and `throng confirm-restore`, in which retention deletes nothing. The file in the data directory
-//! holds back the retention of the settings, and a row in the database the rules that are stored there.
+//! holds back the retention of the settings, and a row in the database the rules that are stored there. Until then,
+//! the cluster may be a drill, so it does not write to the ledgers in its backup either.
 
 use std::fs::{self, File};
 use std::sync::Arc;
@@ -8,6 +9,7 @@ use std::time::Duration;
 use anyhow::Result;
 use axum::extract::State;
 use axum::http::StatusCode;
+use throng_api::{LedgerLag, write_ledgers};
 
 use super::Admin;
 use crate::unconfirmed::{UNCONFIRMED, is_unconfirmed};
@@ -38,10 +40,23 @@ async fn confirm(admin: &Admin) -> Result<String> {
     if !is_unconfirmed(data_dir) {
         return Ok("no restore waits for a confirmation\n".to_owned());
     }
+    let lag = inherit_ledgers(admin).await?;
     note(admin, true).await?;
     fs::remove_file(data_dir.join(UNCONFIRMED))?;
     File::open(data_dir)?.sync_all()?;
-    Ok("the restore is confirmed\n".to_owned())
+    let lag = lag.map(|LedgerLag { reason, .. }| format!(", but on this node, {reason}"));
+    Ok(format!("the restore is confirmed{}\n", lag.unwrap_or_default()))
+}
+
+async fn inherit_ledgers(admin: &Admin) -> Result<Option<LedgerLag>> {
+    let Some(store) = admin.backup.connect(&admin.claim).await? else { return Ok(None) };
+    let written = async {
+        store.inherit_ledgers(admin.backup.epoch).await?;
+        write_ledgers(&store, admin.backup.epoch).await
+    };
+    let written = written.await;
+    store.close().await;
+    Ok(written?)
 }
 
 async fn note(admin: &Admin, is_confirmed: bool) -> Result<()> {

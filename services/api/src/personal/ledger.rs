@@ -5,7 +5,7 @@ use std::error::Error;
 use std::sync::PoisonError;
 
 use futures_util::future::join_all;
-use throng_database::{LedgerEntry, Store};
+use throng_database::{KnownLedger, LedgerEntry, Store};
 use throng_media::Ledger;
 use throng_runtime::unix_millis;
 use throng_wire::Epoch;
@@ -30,8 +30,8 @@ pub struct LedgerLag {
 /// # Errors
 /// The database fails.
 pub async fn write_ledgers(store: &Store, epoch: Epoch) -> Result<Option<LedgerLag>, throng_database::Error> {
-    let locations = store.ledgers(epoch).await?;
-    let turns = Vec::from_iter(locations.iter().map(|location| take_turn(store, location)));
+    let ledgers = store.ledgers(epoch).await?;
+    let turns = Vec::from_iter(ledgers.iter().map(|ledger| take_turn(store, ledger)));
     join_all(turns).await.into_iter().next().unwrap_or(Ok(None))
 }
 
@@ -43,10 +43,11 @@ pub(crate) async fn write(app: &App) -> Result<(), Problem> {
     Ok(())
 }
 
-async fn take_turn(store: &Store, location: &str) -> Result<Option<LedgerLag>, throng_database::Error> {
+async fn take_turn(store: &Store, ledger: &KnownLedger) -> Result<Option<LedgerLag>, throng_database::Error> {
+    let location = &ledger.location;
     let entries = store.ledger_queue(location).await?;
     let Some(oldest) = entries.first() else { return Ok(None) };
-    let cause = match timeout(LEDGER_TURN, add(store, location, &entries)).await {
+    let cause = match timeout(LEDGER_TURN, add(store, ledger, &entries)).await {
         Ok(Ok(())) => return Ok(None),
         Ok(Err(error)) => error.to_string(),
         Err(_) => "it does not answer in time".to_owned(),
@@ -59,13 +60,18 @@ async fn take_turn(store: &Store, location: &str) -> Result<Option<LedgerLag>, t
     }))
 }
 
-async fn add(store: &Store, location: &str, entries: &[String]) -> Result<(), Box<dyn Error + Send + Sync>> {
+async fn add(
+    store: &Store,
+    known: &KnownLedger,
+    entries: &[String],
+) -> Result<(), Box<dyn Error + Send + Sync>> {
+    let KnownLedger { location, private_key } = known;
     let ledger = Ledger::new(&location.parse()?)?;
     if !ledger.is_open().await? {
         return Err("it is missing".into());
     }
     for entry in entries {
-        ledger.add(entry).await?;
+        ledger.add(entry, private_key).await?;
         store.dequeue_for_ledger(location, entry).await?;
     }
     Ok(())

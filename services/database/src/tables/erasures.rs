@@ -38,22 +38,12 @@ pub enum ChannelState {
 
 impl Store {
     /// Locks out an account and its programs, removes what the database has about the account, and leaves the rest to jobs.
-    /// No one gets rid of a report by erasing their own account.
     pub async fn begin_erasure(&self, actor: UserId, user: UserId, epoch: Epoch) -> Result<(), sqlx::Error> {
+        let is_own = actor == user;
         let mut changes = self.0.begin().await?;
-        anonymize(&mut changes, user).await?;
-        let action = LedgerAction::Erase { of: (ACCOUNTS_TENANT, user), is_own: actor == user };
+        erase_account(&mut changes, user, is_own, epoch).await?;
+        let action = LedgerAction::Erase { of: (ACCOUNTS_TENANT, user), is_own };
         ledgers::queue(action, epoch).execute(&mut *changes).await?;
-        let jobs = "INSERT INTO erasures (tenant, user_id, stage, scan, epoch, due_ms) SELECT 0, user_id, 0, '', $2, 0 FROM accounts \
-                    WHERE user_id = $1 OR owner = $1 OR (user_id BETWEEN $3 AND $4 AND owner <> '') \
-                    ON CONFLICT (tenant, user_id) DO UPDATE SET stage = 0, due_ms = 0 WHERE erasures.stage = 2";
-        let (first, last) = if user.is_program() { (user, user) } else { user.person().ids() };
-        sql!(jobs, user, epoch, first, last).execute(&mut *changes).await?;
-        if actor != user {
-            sql!("DELETE FROM reports WHERE queue = -1 AND user_id BETWEEN $1 AND $2", first, last)
-                .execute(&mut *changes)
-                .await?;
-        }
         changes.commit().await
     }
 
@@ -88,10 +78,10 @@ impl Store {
         if self.is_erased(of).await?.is_some() {
             return Ok(());
         }
-        if tenant == ACCOUNTS_TENANT {
-            self.begin_erasure(if is_own { user } else { UserId::NIL }, user, epoch).await?;
-        }
         let mut changes = self.0.begin().await?;
+        if tenant == ACCOUNTS_TENANT {
+            erase_account(&mut changes, user, is_own, epoch).await?;
+        }
         delete_user_rows(&mut changes, of).await?;
         let job = "INSERT INTO erasures (tenant, user_id, stage, scan, epoch, due_ms) VALUES ($1, $2, 0, '', $3, 0) \
                    ON CONFLICT DO NOTHING";
@@ -246,6 +236,27 @@ async fn delete_user_rows(
         "UPDATE reports SET comment = '' WHERE queue = $1 AND reporter = $2",
     ] {
         sql!(statement, tenant, user).execute(&mut **changes).await?;
+    }
+    Ok(())
+}
+
+/// The changes with which the erasure of an account begins. No one gets rid of a report by erasing their own account.
+async fn erase_account(
+    changes: &mut Transaction,
+    user: UserId,
+    is_own: bool,
+    epoch: Epoch,
+) -> Result<(), sqlx::Error> {
+    anonymize(changes, user).await?;
+    let jobs = "INSERT INTO erasures (tenant, user_id, stage, scan, epoch, due_ms) SELECT 0, user_id, 0, '', $2, 0 FROM accounts \
+                WHERE user_id = $1 OR owner = $1 OR (user_id BETWEEN $3 AND $4 AND owner <> '') \
+                ON CONFLICT (tenant, user_id) DO UPDATE SET stage = 0, due_ms = 0 WHERE erasures.stage = 2";
+    let (first, last) = if user.is_program() { (user, user) } else { user.person().ids() };
+    sql!(jobs, user, epoch, first, last).execute(&mut **changes).await?;
+    if !is_own {
+        sql!("DELETE FROM reports WHERE queue = -1 AND user_id BETWEEN $1 AND $2", first, last)
+            .execute(&mut **changes)
+            .await?;
     }
     Ok(())
 }

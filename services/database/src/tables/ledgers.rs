@@ -21,17 +21,20 @@ pub enum LedgerAction {
     Hold { channel: ChannelId, is_held: bool },
 }
 
-/// An action with its time. As a text, it is the name of an object, such as `1767225600000-held-CHANNEL`.
+/// An action with its time. As a text, it is the name of an object, such as `1767225600000-EPOCH-held-CHANNEL`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LedgerEntry {
     pub unix_ms: u64,
+    /// That of the cluster in which it has happened.
+    pub epoch: Epoch,
     pub action: LedgerAction,
 }
 
 impl LedgerEntry {
     /// Reads the text of an entry.
     pub fn parse(text: &str) -> Option<Self> {
-        let (time, action) = text.split_once('-')?;
+        let (time, rest) = text.split_once('-')?;
+        let (epoch, action) = rest.split_once('-')?;
         let action = match action.split('-').collect::<Vec<_>>()[..] {
             [kind @ ("erased" | "left"), tenant, user] => LedgerAction::Erase {
                 of: (Tenant(tenant.parse().ok()?), user.parse().ok()?),
@@ -42,37 +45,51 @@ impl LedgerEntry {
             }
             _ => return None,
         };
-        Some(Self { unix_ms: time.parse().ok()?, action })
+        Some(Self { unix_ms: time.parse().ok()?, epoch: Epoch(epoch.parse().ok()?), action })
     }
 }
 
 impl fmt::Display for LedgerEntry {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let time = self.unix_ms;
+        write!(f, "{}-{}-", self.unix_ms, self.epoch.0)?;
         match self.action {
             LedgerAction::Erase { of: (Tenant(tenant), user), is_own } => {
-                write!(f, "{time}-{}-{tenant}-{user}", if is_own { "left" } else { "erased" })
+                write!(f, "{}-{tenant}-{user}", if is_own { "left" } else { "erased" })
             }
             LedgerAction::Hold { channel, is_held } => {
-                write!(f, "{time}-{}-{channel}", if is_held { "held" } else { "released" })
+                write!(f, "{}-{channel}", if is_held { "held" } else { "released" })
             }
         }
     }
 }
 
+/// A ledger to which a cluster writes.
+#[derive(Clone)]
+pub struct KnownLedger {
+    pub location: String,
+    pub private_key: String,
+}
+
 impl Store {
-    /// Returns the locations of the ledgers, beginning with that of the latest backup.
-    pub async fn ledgers(&self, epoch: Epoch) -> Result<Vec<String>, sqlx::Error> {
-        let rows = sql!("SELECT location FROM ledgers WHERE epoch = $1 ORDER BY used_ms DESC", epoch);
-        rows.fetch_all(&self.0).await?.iter().map(|row| row.try_get(0)).collect()
+    /// Returns the ledgers, beginning with that of the latest backup.
+    pub async fn ledgers(&self, epoch: Epoch) -> Result<Vec<KnownLedger>, sqlx::Error> {
+        let rows = "SELECT location, private_key FROM ledgers WHERE epoch = $1 ORDER BY used_ms DESC";
+        let rows = sql!(rows, epoch).fetch_all(&self.0).await?;
+        rows.iter()
+            .map(|row| Ok(KnownLedger { location: row.try_get(0)?, private_key: row.try_get(1)? }))
+            .collect()
     }
 
-    /// Notes that a backup names this ledger, which gets all entries from now on. Forgets those from before a restore.
-    pub async fn use_ledger(&self, location: &str, epoch: Epoch) -> Result<(), sqlx::Error> {
-        let used = "INSERT INTO ledgers (location, epoch, used_ms) VALUES ($1, $2, $3) \
-                    ON CONFLICT (location) DO UPDATE SET used_ms = $3";
-        sql!(used, location, epoch, now()).execute(&self.0).await?;
-        sql!("DELETE FROM ledgers WHERE epoch <> $1", epoch).execute(&self.0).await?;
+    /// Lets a restored cluster write to the ledgers in its backup. Until then, its entries for them wait in the queue.
+    pub async fn inherit_ledgers(&self, epoch: Epoch) -> Result<(), sqlx::Error> {
+        sql!("UPDATE ledgers SET epoch = $1", epoch).execute(&self.0).await.map(drop)
+    }
+
+    /// Notes that a backup names this ledger, which gets all entries from now on.
+    pub async fn use_ledger(&self, ledger: &KnownLedger, epoch: Epoch) -> Result<(), sqlx::Error> {
+        let used = "INSERT INTO ledgers (location, private_key, epoch, used_ms) VALUES ($1, $2, $3, $4) \
+                    ON CONFLICT (location) DO UPDATE SET used_ms = $4";
+        sql!(used, ledger.location, ledger.private_key, epoch, now()).execute(&self.0).await?;
         let orphans = "DELETE FROM ledger_queue WHERE location NOT IN (SELECT location FROM ledgers)";
         sql!(orphans).execute(&self.0).await.map(drop)
     }
@@ -102,8 +119,9 @@ impl Store {
 
 /// The statement of [`Store::queue_for_ledgers`].
 pub(super) fn queue(action: LedgerAction, epoch: Epoch) -> Query<'static, Any, AnyArguments> {
-    let entry = LedgerEntry { unix_ms: unix_millis(), action }.to_string();
-    let insert = "INSERT INTO ledger_queue (location, entry) SELECT location, $1 FROM ledgers WHERE epoch = $2 \
+    let entry = LedgerEntry { unix_ms: unix_millis(), epoch, action }.to_string();
+    // Without a WHERE, SQLite would take the ON for that of a join.
+    let insert = "INSERT INTO ledger_queue (location, entry) SELECT location, $1 FROM ledgers WHERE true \
                   ON CONFLICT DO NOTHING";
-    sql!(insert, entry, epoch)
+    sql!(insert, entry)
 }

@@ -33,7 +33,7 @@ pub use self::erasures::{ChannelState, Erasure};
 pub use self::finding::{Found, ListedGroup};
 pub use self::grants::GrantRow;
 pub use self::incoming::Incoming;
-pub use self::ledgers::{LedgerAction, LedgerEntry};
+pub use self::ledgers::{KnownLedger, LedgerAction, LedgerEntry};
 pub use self::links::{Link, Purpose};
 pub use self::logins::{Device, NewLogin};
 pub use self::manage::Listed;
