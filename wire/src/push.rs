@@ -111,4 +111,12 @@ pub enum PushReport {
         /// See [`PushSubscription::address`]. The device may have a newer subscription by now.
         address: String,
     },
+    /// The provider has refused a notification for good. The subscription stays, because the cause may be in the server.
+    Refused {
+        tenant: Tenant,
+        user: UserId,
+        device: DeviceId,
+        /// See [`PushSubscription::address`].
+        address: String,
+    },
 }

@@ -1,5 +1,7 @@
 //! What the push services of browsers demand beyond the standards, and how they explain a refusal.
 
+use serde_json::json;
+
 use super::{SETTINGS, push_service, send, start, start_with, subscribe};
 use crate::channels::Person;
 use crate::rig;
@@ -47,4 +49,39 @@ fn each_refusal_is_logged_with_the_reason_of_its_service() {
             log.lines().position(|line| words.iter().all(|word| line.contains(word)))
         });
     }
+}
+
+#[test]
+fn a_device_learns_that_its_service_refuses_notifications_or_has_ended_its_subscription() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = start(dir.path());
+    let service = push_service(0);
+    let [mut alice, mut bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
+    let channel = alice.open(&bob);
+    let state = |person: &mut Person| person.get("/v1/devices/self/push");
+    let none = json!({"subscribed": false, "refused": false});
+    let working = json!({"subscribed": true, "refused": false});
+    let refused = json!({"subscribed": true, "refused": true});
+    assert_eq!(state(&mut bob), none);
+
+    let first = subscribe(&mut bob, &service);
+    assert_eq!(state(&mut bob), working);
+    assert_eq!(state(&mut Person::log_in(&node, "bob")), none, "another device");
+    service.refuse(first.number, 403, &[], "another key");
+    send(&mut alice, &channel, "refused");
+    rig::wait("the refusal is known", || (state(&mut bob) == refused).then_some(()));
+
+    let second = subscribe(&mut bob, &service);
+    assert_eq!(state(&mut bob), working);
+    service.refuse(second.number, 401, &[], "a wrong clock");
+    send(&mut alice, &channel, "refused too");
+    rig::wait("that refusal is known", || (state(&mut bob) == refused).then_some(()));
+    service.accept(second.number);
+    send(&mut alice, &channel, "accepted");
+    rig::wait("the subscription still works", || service.messages().first().cloned());
+    assert_eq!(state(&mut bob), working);
+
+    service.end(second.number);
+    send(&mut alice, &channel, "lost");
+    rig::wait("the end is known", || (state(&mut bob) == none).then_some(()));
 }

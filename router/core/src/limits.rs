@@ -460,6 +460,9 @@ pub const PUSH_CHECKS_MAX: usize = 1 << 18;
 /// postpone: notifications that cannot be delivered must not keep the others waiting.
 pub const PUSH_FLIGHTS_MAX: usize = 1 << 16;
 
+/// Subscriptions whose refusal a router loop remembers: 2¹⁵ × at most 1.1 KB = 36 MB. Above it, another one is forgotten.
+pub const PUSH_REFUSALS_MAX: usize = 1 << 15;
+
 /// When a notification that the push service has postponed is passed to it again.
 pub const PUSH_POSTPONED: core::time::Duration = core::time::Duration::from_secs(900);
 

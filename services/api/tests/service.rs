@@ -542,6 +542,7 @@ const ENDPOINTS: &[&str] = &[
     "get /v1/channels/{channel}/pins",
     "get /v1/channels/{channel}/readers",
     "get /v1/colleagues",
+    "get /v1/devices/self/push",
     "get /v1/directory",
     "get /v1/discover",
     "get /v1/events/{id}",

@@ -155,6 +155,13 @@ impl PushService {
         }
     }
 
+    /// Ends the refusals for a subscription.
+    pub fn accept(&self, subscription: u64) {
+        if let Some(browser) = self.lock().browsers.get_mut(&subscription) {
+            browser.refusal = None;
+        }
+    }
+
     /// While the service is down, it answers all requests with 503.
     pub fn set_down(&self, is_down: bool) {
         self.lock().is_down = is_down;

@@ -29,6 +29,11 @@ layout! {
 }
 
 layout! {
+    /// Ask whether the requesting device gets push notifications.
+    pub struct CheckPush;
+}
+
+layout! {
     /// List the user's channels by their newest event, newest first.
     #[derive(Copy)]
     pub struct Inbox {
@@ -108,6 +113,14 @@ layout! {
         subscription: Option<PushSubscription>,
         /// When the token of the request was issued, Unix seconds.
         issued_s: u32,
+    }
+
+    /// The answer to [`CheckPush`].
+    #[derive(Copy)]
+    pub struct PushState {
+        is_subscribed: bool,
+        /// Whether the provider has refused the latest notification to this subscription.
+        is_refused: bool,
     }
 
     /// Send the user no push notifications before a time, and outside some hours; 0 ends the quiet time at once.

@@ -81,6 +81,7 @@ requests! {
     0xa8 FindExpired    "FIND_EXPIRED"  Servers   channel  Read     PAID,                       Expired,                          0;
     0xa9 RaiseFloor     "RAISE_FLOOR"   Servers   channel  Command  PAID,                       Done,                             0;
     0xaa PermitKey      "PERMIT_KEY"    Servers   caller   Command  PAID,                       Done,                             0;
+    0xab CheckPush      "CHECK_PUSH"    Servers   caller   Read     PAID,                       PushState,                        0;
 }
 
 answers! {
@@ -120,6 +121,7 @@ answers! {
     0xd0 SentRange    "SENT_RANGE";
     0xd1 Expired      "EXPIRED";
     0xd8 SharedPage   "SHARED_PAGE";
+    0xd9 PushState    "PUSH_STATE";
 }
 
 /// The answer is cut at the frame limit.

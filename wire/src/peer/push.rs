@@ -45,6 +45,10 @@ simple! {
             (4u32, ((*tenant, *user), *device)).write(out);
             out.text(address);
         }
+        PushReport::Refused { tenant, user, device, address } => {
+            (5u32, ((*tenant, *user), *device)).write(out);
+            out.text(address);
+        }
     }, |fields| Ok(match fields.u32("report")? {
         1 => PushReport::Finished { key: Layout::read(0, fields)?, seq: fields.seq()? },
         2 => PushReport::Busy { key: Layout::read(0, fields)? },
@@ -52,6 +56,10 @@ simple! {
         4 => {
             let ((tenant, user), device) = Layout::read(0, fields)?;
             PushReport::Gone { tenant, user, device, address: fields.text(PUSH_ADDRESS_MAX, "address")?.to_owned() }
+        }
+        5 => {
+            let ((tenant, user), device) = Layout::read(0, fields)?;
+            PushReport::Refused { tenant, user, device, address: fields.text(PUSH_ADDRESS_MAX, "address")?.to_owned() }
         }
         _ => return Err(DecodeError::Unknown("report")),
     });

@@ -61,6 +61,7 @@ fn op() -> impl Strategy<Value = Op> {
         any_of!(SetListed { list: people_list(), user: user(), is_listed: flag() }),
         any_of!(People { list: people_list() }),
         Just(Op::Requests(Requests)),
+        Just(Op::CheckPush(CheckPush)),
         any_of!(BlockPending { user: user() }),
         any_of!(AddBlob { channel: channel(), blob: blob_id() }),
         any_of!(CheckBlob { channel: channel(), blob: blob_id() }),
@@ -172,6 +173,7 @@ fn service_answer() -> BoxedStrategy<Answer> {
         any_of!(MemberOf { channels: vec(channel(), 0..3), is_complete: flag() }),
         any_of!(SentRange { member: member(), first: seq(), last: seq(), peer: user() }),
         any_of!(Expired { floor: proptest::option::of(seq()) }),
+        any_of!(PushState { is_subscribed: flag(), is_refused: flag() }),
         any_of!(Hits { messages: vec(message_id(), 0..3), is_complete: flag() }),
         any_of!(Summary { head: seq(), members: number(), settings: Just(Attributes::NONE) }),
     ]
@@ -236,6 +238,9 @@ fn push_report() -> impl Strategy<Value = PushReport> {
         (push_key(), seq()).prop_map(|(key, seq)| PushReport::Postponed { key, seq }),
         (tenant(), user(), any::<u64>().prop_map(DeviceId), "[ -~]{1,40}")
             .prop_map(|(tenant, user, device, address)| PushReport::Gone { tenant, user, device, address }),
+        (tenant(), user(), any::<u64>().prop_map(DeviceId), "[ -~]{1,40}").prop_map(
+            |(tenant, user, device, address)| PushReport::Refused { tenant, user, device, address }
+        ),
     ]
 }
 

@@ -116,7 +116,7 @@ impl Loops {
             PushReport::Finished { key, .. }
             | PushReport::Busy { key }
             | PushReport::Postponed { key, .. } => self.of_user(&key.user),
-            PushReport::Gone { user, .. } => self.of_user(user),
+            PushReport::Gone { user, .. } | PushReport::Refused { user, .. } => self.of_user(user),
         }
     }
 

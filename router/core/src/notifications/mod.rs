@@ -11,6 +11,7 @@
 //! The removal of a notification that apps show takes the same way, whether the user is away or not.
 
 mod badges;
+mod refusals;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -30,6 +31,7 @@ use crate::limits::{
 use crate::presence::Presence;
 use crate::user::open_notifications::Open;
 use badges::Badges;
+use refusals::Refusals;
 
 #[derive(Debug)]
 pub(crate) enum Output {
@@ -63,6 +65,7 @@ pub(crate) struct Notifications {
     /// Number of notifications for which a shard had no room, or that were too old.
     dropped: u64,
     badges: Badges,
+    refusals: Refusals,
     outputs: VecDeque<Output>,
 }
 
@@ -90,6 +93,7 @@ impl Notifications {
     pub(crate) fn handle_shard_lost(&mut self, cx: &Context<'_, impl StateRead>, shard: ShardId) {
         self.scans.retain(|(_, other)| *other != shard);
         self.checks.retain(|(_, user)| cx.user_shard(user) != shard);
+        self.refusals.retain(|(_, user)| cx.user_shard(&user) != shard);
         self.waits.retain(|(_, key, _)| cx.user_shard(&key.user) != shard);
         let keys: Vec<_> =
             self.sending.keys().copied().filter(|key| cx.user_shard(&key.user) == shard).collect();
@@ -201,7 +205,15 @@ impl Notifications {
             PushReport::Gone { tenant, user, device, address } => {
                 self.outputs.push_back(Output::EndSubscription(PushGone { tenant, user, device, address }));
             }
+            PushReport::Refused { tenant, user, device, address } => {
+                self.refusals.insert((tenant, user), device, address);
+            }
         }
+    }
+
+    /// Whether the provider has refused the latest notification to this subscription.
+    pub(crate) fn is_refused(&self, who: Who, device: DeviceId, address: &str) -> bool {
+        self.refusals.contains(who, device, address)
     }
 
     /// A notification is closed, or the push service had no room for it. If a newer message has arrived, it is next.
@@ -352,6 +364,9 @@ impl Notifications {
         let push = cx.machines.push_devices(who)?;
         let devices: Vec<_> =
             push.all().iter().filter(|(_, to)| !is_removal || to.is_app()).cloned().collect();
+        for (device, _) in &devices {
+            self.refusals.remove(who, *device);
+        }
         let is_shown = !is_removal && devices.iter().any(|(_, to)| to.is_app());
         self.sending.insert(key, Sending { seq, is_removal, is_shown, is_finished: false });
         let in_flight = self.sending_to(who).filter(|(_, sending)| sending.is_shown);

@@ -9,8 +9,8 @@ use throng_storage_core::state::StateRead;
 use throng_wire::cause::Cause;
 use throng_wire::frame::{
     Blob, ChatList, Done, Fetch, Freshness, History, Inbox, List, Listed, Member, Members, MembersPage,
-    MentionsPage, Page, Progress, Register, Registered, ResetChannel, ResetInbox, Settings, SharePage,
-    Subscribe, Subscribed, Sync, SyncEntry, Synced, ThreadList, Users,
+    MentionsPage, Page, Progress, PushState, Register, Registered, ResetChannel, ResetInbox, Settings,
+    SharePage, Subscribe, Subscribed, Sync, SyncEntry, Synced, ThreadList, Users,
 };
 use throng_wire::ids::{ChannelId, Epoch, NodeId, Seq, ShardId, UserId, UserSeq};
 use throng_wire::limits::{
@@ -292,10 +292,20 @@ impl<S: StateRead> Router<S> {
                 let (more, mentions) = self.machines.read_mentions(tenant, user, list.before, limit)?;
                 Ok(Ok(MentionsPage { more, mentions }.into()))
             }
+            Op::CheckPush(_) => self.serve_push_state(request),
             Op::CheckToken(token) if self.is_revoked(request, token.issued_s)? => Ok(Err(Cause::LoggedOut)),
             Op::CheckToken(_) => Ok(Ok(Done.into())),
             _ => self.serve_keys(shard, request),
         }
+    }
+
+    fn serve_push_state(&mut self, request: &Request) -> Served {
+        let who = (request.tenant, request.user);
+        let found =
+            self.machines.push_devices(who)?.all().iter().find(|(device, _)| *device == request.device);
+        let is_refused =
+            found.is_some_and(|(device, to)| self.notifications.is_refused(who, *device, to.address()));
+        Ok(Ok(PushState { is_subscribed: found.is_some(), is_refused }.into()))
     }
 
     /// Answers the reads of the delivery service.

@@ -26,6 +26,15 @@ pub(crate) struct PushKey {
     public_key: String,
 }
 
+/// Whether this device gets notifications.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct PushState {
+    /// False if the device has never subscribed, or if its provider has ended the subscription.
+    subscribed: bool,
+    /// Whether the provider has refused the latest notification. The server's log has the reason.
+    refused: bool,
+}
+
 /// Where a device gets notifications: the JSON of a browser's `PushSubscription`, `app` and `token`, or only a `token`.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -65,6 +74,18 @@ pub(crate) struct BrowserKeys {
 ), security(()))]
 pub(crate) async fn show_push_key(State(app): State<Arc<App>>) -> Result<Json<PushKey>, Problem> {
     Ok(Json(PushKey { public_key: push_of(&app)?.public_key.clone() }))
+}
+
+/// Check the notifications of this device
+///
+/// A browser may keep a subscription that its push service has ended. If the server has lost one that you have sent, make a
+/// new one instead of sending it again.
+#[utoipa::path(get, path = "/v1/devices/self/push", tag = "push", responses(
+    (status = 200, description = "The state of the subscription.", body = PushState),
+))]
+pub(crate) async fn show_push_state(caller: Caller) -> Result<Json<PushState>, Problem> {
+    let frame::PushState { is_subscribed, is_refused } = caller.ask(frame::CheckPush).await?;
+    Ok(Json(PushState { subscribed: is_subscribed, refused: is_refused }))
 }
 
 /// Get notifications on this device

@@ -95,6 +95,7 @@ const PRICES: &[(&str, &str, Price)] = &[
     ("POST", "/v1/channels/{channel}/uploads", writes(3)),
     ("GET", "/v1/colleagues", reads(20)),
     ("DELETE", "/v1/devices/self/push", writes(1)),
+    ("GET", "/v1/devices/self/push", reads(2)),
     ("PUT", "/v1/devices/self/push", writes(1)),
     ("GET", "/v1/directory", reads(20)),
     ("GET", "/v1/discover", NO_TOKEN),

@@ -126,7 +126,7 @@ pub(super) fn documented() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(messages::mark_read))
         .routes(routes!(ice::show_ice_servers))
         .routes(routes!(push::show_push_key))
-        .routes(routes!(push::subscribe_to_push, push::unsubscribe_from_push))
+        .routes(routes!(push::show_push_state, push::subscribe_to_push, push::unsubscribe_from_push))
         .routes(routes!(token_keys::list_token_keys))
         .routes(routes!(flags::change_flags))
         .routes(routes!(mentions::list_mentions))

@@ -259,7 +259,12 @@ impl Sender {
                 let address = delivery.subscription.address().to_owned();
                 self.outputs.push_back(Output::Report(PushReport::Gone { tenant, user, device, address }));
             }
-            Outcome::Refused => self.counters.dropped += 1,
+            Outcome::Refused => {
+                self.counters.dropped += 1;
+                let (PushKey { tenant, user, .. }, device) = place;
+                let address = delivery.subscription.address().to_owned();
+                self.outputs.push_back(Output::Report(PushReport::Refused { tenant, user, device, address }));
+            }
             Outcome::Failed(_) | Outcome::Deferred(_) if now.since(delivery.since) > TIME_TO_LIVE => {
                 self.counters.dropped += 1
             }
