@@ -199,3 +199,63 @@ fn an_empty_file_is_uploaded_in_both_ways_downloaded_and_backed_up() {
         said.stderr
     );
 }
+
+impl Chat {
+    /// Returns the path of a new upload without a length.
+    fn stream(&self) -> String {
+        let line = format!("POST {}/uploads", self.channel);
+        let created = request(&self.node, &self.alice.token, &line, &[TUS, "Upload-Defer-Length: 1"], &[]);
+        created.header("location").replace("../..", "/v1")
+    }
+
+    fn patch_with_length(&self, upload: &str, offset: usize, length: usize, bytes: &[u8]) -> Reply {
+        let headers = [TUS, BYTES, &format!("Upload-Offset: {offset}"), &format!("Upload-Length: {length}")];
+        request(&self.node, &self.alice.token, &format!("PATCH {upload}"), &headers, bytes)
+    }
+}
+
+#[test]
+fn a_stream_gets_its_length_later_and_only_once() {
+    let mut chat = Chat::start();
+    let other = start(chat.dir.path(), "api", &["--role", "api", "--join", &chat.node.peer()]);
+    let line = format!("POST {}/uploads", chat.channel);
+    for headers in [&[TUS][..], &[TUS, "Upload-Defer-Length: 2"]] {
+        assert_eq!(request(&chat.node, &chat.alice.token, &line, headers, &[]).status, 400);
+    }
+    let upload = chat.stream();
+    let head = || request(&other, &chat.alice.token, &format!("HEAD {upload}"), &[TUS], &[]);
+    assert_eq!(chat.patch(&other, &upload, 0, b"12345"), 204);
+    assert_eq!(head().header("upload-defer-length"), "1");
+    assert!(!head().head.contains("\nupload-length:"));
+    assert_eq!(chat.finish(&other, &upload).status, 409);
+    assert_eq!(chat.patch_with_length(&upload, 5, 4, b"").status, 409);
+
+    assert_eq!(chat.patch_with_length(&upload, 5, 9, b"67").status, 204);
+    assert_eq!(head().header("upload-length"), "9");
+    assert_eq!(chat.patch_with_length(&upload, 7, 8, b"8").status, 400);
+    assert_eq!(chat.patch(&other, &upload, 7, b"890"), 413);
+    assert_eq!(chat.patch(&other, &upload, 7, b"89"), 204);
+    let file = chat.finish(&other, &upload).json(200);
+    assert_eq!(file["size"], 9);
+    let message = chat.send(&file);
+    let url = chat.link(&message)["url"].take();
+    assert_eq!(get(&chat.node, &url, &[]).body, b"123456789");
+    chat.await_blobs(&[&file]);
+}
+
+#[test]
+fn a_stream_keeps_to_the_quota_and_then_counts_with_its_real_size() {
+    let chat = Chat::with_settings("[media]\nuser_mb_max = 2", |_, _| {});
+    let upload = chat.stream();
+    assert_eq!(chat.create(1_500_000).status, 507, "half is reserved");
+    let refusal = chat.patch_with_length(&upload, 0, 1_000_000, b"").json(413);
+    assert!(refusal["detail"].as_str().is_some_and(|text| text.contains("936000 bytes")), "{refusal}");
+    assert_eq!(chat.patch(&chat.node, &upload, 0, &vec![7; 936_000]), 204);
+    assert_eq!(chat.patch(&chat.node, &upload, 936_000, b"7"), 413);
+    assert_eq!(request(&chat.node, &chat.alice.token, &format!("DELETE {upload}"), &[TUS], &[]).status, 204);
+
+    let empty = chat.stream();
+    assert_eq!(chat.patch_with_length(&empty, 0, 0, b"").status, 204);
+    assert_eq!(chat.finish(&chat.node, &empty).json(200)["size"], 0);
+    assert_eq!(chat.create(1_500_000).status, 201);
+}

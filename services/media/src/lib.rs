@@ -23,6 +23,7 @@ mod expected;
 mod folder;
 mod heartbeat;
 mod ledger;
+mod length;
 pub mod limits;
 mod location;
 mod names;
@@ -43,7 +44,7 @@ pub use error::Error;
 pub use ledger::{Ledger, LedgerContents, LedgerKeys};
 pub use location::{BadLocation, BucketUrl, Location};
 pub use names::{disposition, file_name, is_picture, served_type};
-pub use signed::{Grant, Signer, Upload};
+pub use signed::{Grant, Length, Signer, Upload};
 pub use store::Object;
 pub use variant::Variant;
 

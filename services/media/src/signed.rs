@@ -22,13 +22,25 @@ pub struct Upload {
     /// is incomplete.
     pub blob: Blob,
     nonce: [u8; 16],
-    /// In bytes.
+    /// In bytes. While the length is deferred, this is the most that the upload may have.
     pub size: u64,
+    pub length: Length,
     pub name: Option<String>,
     /// Whether a picture is kept as it is.
     pub as_file: bool,
     /// Unix seconds.
     pub expires_s: u64,
+}
+
+/// When the uploader states the length.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Length {
+    /// At the beginning.
+    Declared,
+    /// Later, and not yet.
+    Deferred,
+    /// Later, and it has. The id of the blob still has the size that was reserved.
+    Supplied,
 }
 
 /// The permission to download a blob.
@@ -52,6 +64,8 @@ pub struct Grant {
 pub struct Signer {
     ids: hmac::Key,
     uploads: hmac::Key,
+    /// For uploads with a deferred length, which a process of version 0.1 must not take for declared ones.
+    streams: hmac::Key,
     /// A moderator who opens a reported file must not learn the id of its channel, so grants are encrypted.
     grants: LessSafeKey,
     nonces: hmac::Key,
@@ -68,6 +82,7 @@ impl Signer {
         Self {
             ids: key("throng blob id"),
             uploads: key("throng upload"),
+            streams: key("throng stream"),
             grants,
             nonces: key("throng nonce"),
         }
@@ -80,21 +95,25 @@ impl Signer {
     pub fn begin(&self, tenant: Tenant, channel: ChannelId, size: u64, expires_s: u64) -> io::Result<Upload> {
         let nonce = random()?;
         let blob = Blob { tenant, channel, id: self.id_of(size, &nonce) };
-        Ok(Upload { blob, nonce, size, name: None, as_file: false, expires_s })
+        Ok(Upload { blob, nonce, size, length: Length::Declared, name: None, as_file: false, expires_s })
     }
 
     /// Returns the last segment of the URL of an upload.
-    pub fn sign_upload(&self, Upload { blob, nonce, size, name, as_file, expires_s }: &Upload) -> String {
-        sign(&self.uploads, &(blob.tenant.0, blob.channel.to_string(), nonce, size, name, as_file, expires_s))
+    pub fn sign_upload(&self, upload: &Upload) -> String {
+        let Upload { blob, nonce, size, length, name, as_file, expires_s } = upload;
+        let key = if *length == Length::Declared { &self.uploads } else { &self.streams };
+        sign(key, &(blob.tenant.0, blob.channel.to_string(), nonce, size, name, as_file, expires_s))
     }
 
     /// Returns `None` if the text is forged or has expired.
     pub fn verify_upload(&self, text: &str, now_s: u64) -> Option<Upload> {
-        let (tenant, channel, nonce, size, name, as_file, expires_s): (_, String, _, _, _, _, _) =
-            verify(&self.uploads, text)?;
+        let keys = [(&self.uploads, Length::Declared), (&self.streams, Length::Deferred)];
+        let (fields, length) =
+            keys.into_iter().find_map(|(key, length)| Some((verify(key, text)?, length)))?;
+        let (tenant, channel, nonce, size, name, as_file, expires_s): (_, String, _, _, _, _, _) = fields;
         let blob =
             Blob { tenant: Tenant(tenant), channel: channel.parse().ok()?, id: self.id_of(size, &nonce) };
-        (now_s < expires_s).then_some(Upload { blob, nonce, size, name, as_file, expires_s })
+        (now_s < expires_s).then_some(Upload { blob, nonce, size, length, name, as_file, expires_s })
     }
 
     /// Returns the last segment of the URL of a download.

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import fs from "node:fs";
 import net from "node:net";
+import { Readable } from "node:stream";
 import { Node, User, eventually, folder, hashOf, listen, tus } from "./rig.mjs";
 
 const GROWTH_MB_MAX = 50;
@@ -42,11 +43,31 @@ export async function uploadWithCuts(name, media, { mebibytes, cuts }, checkEmpt
   assert.equal(await user.hashOf(message), await hashOf(fs.createReadStream(path)));
   clearInterval(timer);
   await user.ask("DELETE", message);
+  await uploadStream(first, user);
   await eventually(checkEmpty);
   await Promise.all(nodes.map((node) => node.kill()));
   assert.equal(balancer.cuts, cuts);
   assert(growth <= GROWTH_MB_MAX, `a process grew by ${growth} MB`);
   return `${mebibytes} MiB, ${cuts} cuts, a process grew by ${growth.toFixed(0)} MB`;
+}
+
+/** Uploads a stream whose size is not known, and deletes it again. */
+async function uploadStream(node, user) {
+  const chunks = [randomBytes(700_000), randomBytes(1_500_000)];
+  const upload = await new Promise((resolve, onError) => {
+    const running = new tus.Upload(Readable.from(chunks, { objectMode: false }), {
+      endpoint: `${node.url}${user.chat}/uploads`,
+      headers: user.headers,
+      uploadLengthDeferred: true,
+      chunkSize: 1_000_000,
+      onSuccess: () => resolve(new URL(running.url).pathname),
+      onError,
+    });
+    running.start();
+  });
+  const message = await user.send(await user.ask("POST", `${upload}/file`));
+  assert.equal(await user.hashOf(message), await hashOf(chunks));
+  await user.ask("DELETE", message);
 }
 
 async function balance(nodes, bytesPerCut, cutsMax) {

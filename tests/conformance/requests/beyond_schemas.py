@@ -72,6 +72,11 @@ RULES = {
     "a setting of an app has 1 KiB": Rule("change_settings", "The value of .* has more than 1024 bytes"),
     "the operator limits the size of files": Rule("create_upload", r"A file has at most \d+ bytes"),
     # Relations between parameters, and between the items of a list.
+    "an upload has a length or defers it": Rule(
+        "create_upload",
+        "Send Upload-Length, or",
+        lambda case: "Upload-Length" not in case.headers and "Upload-Defer-Length" not in case.headers,
+    ),
     "events have one position": Rule("read_events read_messages", "Give only one of", lambda case: count(case, *POSITIONS) > 1),
     "waiting needs after": Rule(
         "read_events",

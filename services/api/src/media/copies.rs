@@ -4,7 +4,7 @@ use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use throng_media::Variant;
 use throng_wire::frame::Blob;
-use throng_wire::{ChannelId, attributes};
+use throng_wire::{BlobId, ChannelId, attributes};
 use utoipa::ToSchema;
 
 use super::File;
@@ -66,23 +66,32 @@ pub(crate) async fn copy_files(
 }
 
 impl Caller {
-    /// Adds each copy to `copies` as soon as it is pending.
+    /// Adds each copy to `copies` as soon as it is made.
     async fn copy_files(
         &self,
         originals: Vec<attributes::File>,
         (from, to): (ChannelId, ChannelId),
         copies: &mut Vec<attributes::File>,
     ) -> Result<(), Problem> {
-        let media = &self.app.files()?.media;
-        let failed = |error| self.app.problem_of(error);
         for file in originals {
-            let original = Blob { tenant: self.bearer.tenant, channel: from, id: file.id };
-            let size = media.open(original, Variant::Original).await.map_err(failed)?.size;
-            let copy = self.begin_upload(to, size, Wishes::default()).await?.blob;
-            copies.push(attributes::File { id: copy.id, ..file });
-            media.copy(original, copy).await.map_err(failed)?;
-            self.app.counters.count_file(FileEvent::Stored, &copy.id);
+            let id =
+                self.copy_blob(Blob { tenant: self.bearer.tenant, channel: from, id: file.id }, to).await?;
+            copies.push(attributes::File { id, ..file });
+            self.app.counters.count_file(FileEvent::Stored, &id);
         }
         Ok(())
+    }
+
+    /// Makes a pending blob with the bytes of a finished one.
+    pub(super) async fn copy_blob(&self, original: Blob, to: ChannelId) -> Result<BlobId, Problem> {
+        let media = &self.app.files()?.media;
+        let failed = |error| self.app.problem_of(error);
+        let size = media.open(original, Variant::Original).await.map_err(failed)?.size;
+        let copy = self.begin_upload(to, size, Wishes::default()).await?.blob;
+        if let Err(error) = media.copy(original, copy).await {
+            let _ = self.release(to, copy.id).await; // otherwise it expires
+            return Err(failed(error));
+        }
+        Ok(copy.id)
     }
 }

@@ -3,7 +3,7 @@
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde::{Deserialize, Serialize};
-use throng_wire::{Code, attributes};
+use throng_wire::{BlobId, Code, attributes};
 use utoipa::ToSchema;
 
 use crate::app::extract::id;
@@ -56,6 +56,10 @@ impl File {
     pub(super) fn uploaded(file: attributes::File, is_converted: bool) -> Self {
         let notice = (is_converted && file.placeholder.is_none()).then(|| NO_PREVIEW.to_owned());
         Self { notice, ..file.into() }
+    }
+
+    pub(super) fn with_id(self, id: BlobId) -> Self {
+        Self { id: id.to_string(), ..self }
     }
 
     pub(super) fn is_photo(&self) -> bool {

@@ -13,6 +13,7 @@ mod file;
 mod places;
 pub(crate) mod portraits;
 mod quotas;
+mod streams;
 pub(crate) mod tus;
 pub(crate) mod uploads;
 

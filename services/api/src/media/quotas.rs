@@ -25,6 +25,17 @@ impl App {
 }
 
 impl Caller {
+    /// Returns how many more kilobytes fit.
+    pub(super) async fn free_kilobytes(&self) -> Result<u64, Problem> {
+        let options = &self.app.files()?.options;
+        if options.user_kb_max.or(options.tenant_kb_max).is_none() {
+            return Ok(u64::MAX);
+        }
+        let used = self.app.usage(self.bearer).await?;
+        let free = |most: Option<u64>, used: u64| most.map_or(u64::MAX, |most| most.saturating_sub(used));
+        Ok(free(options.user_kb_max, used.user_kb).min(free(options.tenant_kb_max, used.tenant_kb)))
+    }
+
     /// Checks that this many more kilobytes fit.
     pub(super) async fn check_quotas(&self, kilobytes: u64) -> Result<(), Problem> {
         let options = &self.app.files()?.options;

@@ -1,4 +1,4 @@
-//! Resumable uploads: tus 1.0.0 with the extensions creation, expiration and termination.
+//! Resumable uploads: tus 1.0.0 with the extensions creation, creation-defer-length, expiration and termination.
 
 use std::sync::Arc;
 use std::time::{Duration, UNIX_EPOCH};
@@ -10,7 +10,7 @@ use axum::middleware::{Next, from_fn};
 use axum::response::{IntoResponse, Response};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use throng_media::Upload;
+use throng_media::{Length, Upload};
 use throng_wire::Code;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -25,12 +25,13 @@ use crate::problem::Problem;
 
 const RESUMABLE: HeaderName = HeaderName::from_static("tus-resumable");
 const LENGTH: HeaderName = HeaderName::from_static("upload-length");
+const DEFER_LENGTH: HeaderName = HeaderName::from_static("upload-defer-length");
 const OFFSET: HeaderName = HeaderName::from_static("upload-offset");
 const METADATA: HeaderName = HeaderName::from_static("upload-metadata");
 const EXPIRES: HeaderName = HeaderName::from_static("upload-expires");
 
 /// The fields that pages of other origins send and read.
-pub(crate) const HEADERS: [HeaderName; 5] = [RESUMABLE, LENGTH, OFFSET, METADATA, EXPIRES];
+pub(crate) const HEADERS: [HeaderName; 6] = [RESUMABLE, LENGTH, DEFER_LENGTH, OFFSET, METADATA, EXPIRES];
 
 const VERSION: &str = "1.0.0";
 
@@ -84,7 +85,7 @@ async fn check_version(request: Request, next: Next) -> Response {
     (status = 204, description = "The headers have the answer.", headers(("Tus-Extension" = String), ("Tus-Version" = String))),
 ), security(()))]
 async fn show_upload_options() -> impl IntoResponse {
-    (StatusCode::NO_CONTENT, [("tus-extension", "creation,expiration,termination")])
+    (StatusCode::NO_CONTENT, [("tus-extension", "creation,creation-defer-length,expiration,termination")])
 }
 
 /// Begin a resumable upload
@@ -97,7 +98,9 @@ async fn show_upload_options() -> impl IntoResponse {
     (status = 413, description = "The file is too large.", body = Problem),
 ), params(
     Version,
-    ("Upload-Length" = u64, Header, description = "The size of the file in bytes."),
+    ("Upload-Length" = Option<u64>, Header, description = "The size of the file in bytes."),
+    ("Upload-Defer-Length" = Option<u8>, Header, minimum = 1, maximum = 1,
+     description = "1 in place of `Upload-Length`, if a later PATCH has the size."),
     ("Upload-Metadata" = Option<String>, Header, format = "upload-metadata",
      description = "`filename` and its value in base64, and `as_file`, with a comma between them."),
 ))]
@@ -106,12 +109,13 @@ async fn create_upload(
     Path(channel): Path<String>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    if headers.contains_key("upload-defer-length") {
-        let sentence =
-            "Send Upload-Length: quotas need the size first. Without a size, POST up to 32 MiB to files.";
-        return Err(Problem::new(Code::PROTOCOL, sentence));
-    }
-    let upload = caller.begin_upload(id(&channel)?, number(&headers, LENGTH)?, wishes(&headers)?).await?;
+    let channel = id(&channel)?;
+    let wishes = wishes(&headers)?;
+    let upload = match (optional_number(&headers, LENGTH)?, optional_number(&headers, DEFER_LENGTH)?) {
+        (Some(size), None | Some(1)) => caller.begin_upload(channel, size, wishes).await?,
+        (None, Some(1)) => caller.begin_stream(channel, wishes).await?,
+        _ => return Err(Problem::new(Code::PROTOCOL, "Send Upload-Length, or Upload-Defer-Length: 1.")),
+    };
     // A relative location is right behind any proxy.
     let location = format!("../../uploads/{}", caller.app.files()?.signer.sign_upload(&upload));
     Ok((StatusCode::CREATED, [(header::LOCATION, location)], progress(&upload, 0)).into_response())
@@ -119,7 +123,7 @@ async fn create_upload(
 
 /// Ask how far an upload is
 #[utoipa::path(head, path = "/v1/uploads/{upload}", tag = "files", responses(
-    (status = 200, description = "The headers have the answer.", headers(("Upload-Offset" = u64), ("Upload-Length" = u64))),
+    (status = 200, description = "The headers have the answer.", headers(("Upload-Offset" = u64), ("Upload-Length" = u64), ("Upload-Defer-Length" = u8))),
     (status = 404, description = "You have no such upload, or it has ended."),
 ), params(Version))]
 async fn show_upload(caller: Caller, Path(upload): Path<String>) -> Result<Response, Problem> {
@@ -134,8 +138,11 @@ async fn show_upload(caller: Caller, Path(upload): Path<String>) -> Result<Respo
     (status = 204, description = "The bytes up to `Upload-Offset` are stored.", headers(("Upload-Offset" = u64))),
     (status = 404, description = "You have no such upload, or it has ended.", body = Problem),
     (status = 409, description = "The upload is at another offset.", body = Problem),
-), params(Version, ("Upload-Offset" = u64, Header, description = "The number of bytes that are stored already.")),
-request_body(content((Binary = "application/offset+octet-stream"))))]
+), params(
+    Version,
+    ("Upload-Offset" = u64, Header, description = "The number of bytes that are stored already."),
+    ("Upload-Length" = Option<u64>, Header, description = "The size of a file whose length was deferred."),
+), request_body(content((Binary = "application/offset+octet-stream"))))]
 async fn append_to_upload(
     caller: Caller,
     Path(upload): Path<String>,
@@ -148,9 +155,13 @@ async fn append_to_upload(
     }
     super::uploads::check_plain(&headers)?;
     let offset = number(&headers, OFFSET)?;
-    let upload = caller.find_upload(&upload).await?;
+    let length = optional_number(&headers, LENGTH)?;
+    let mut upload = caller.find_upload(&upload).await?;
     let writing = Writing::begin(&caller).await?;
     finish(async move {
+        if let Some(size) = length {
+            caller.supply_length(&mut upload, size).await?;
+        }
         let offset = caller.append(&upload, offset, body).await?;
         let _writing = writing;
         Ok((StatusCode::NO_CONTENT, progress(&upload, offset)).into_response())
@@ -178,26 +189,42 @@ async fn cancel_upload(caller: Caller, Path(upload): Path<String>) -> Result<Sta
 async fn finish_upload(caller: Caller, Path(upload): Path<String>) -> Result<Json<File>, Problem> {
     let upload = caller.find_upload(&upload).await?;
     let writing = Writing::begin(&caller).await?;
-    finish(async move { caller.finish_upload(&upload, &writing).await.map(Json) }).await
+    finish(async move {
+        match upload.length {
+            Length::Declared => caller.finish_upload(&upload, &writing).await.map(Json),
+            Length::Deferred | Length::Supplied => caller.finish_stream(&upload, &writing).await.map(Json),
+        }
+    })
+    .await
 }
 
 impl Caller {
     async fn find_upload(&self, signed: &str) -> Result<Upload, Problem> {
-        let upload = self.app.files()?.signer.verify_upload(signed, now_s()).ok_or_else(no_upload)?;
-        self.check_pending(&upload).await.map(|()| upload)
+        let files = self.app.files()?;
+        let mut upload = files.signer.verify_upload(signed, now_s()).ok_or_else(no_upload)?;
+        self.check_pending(&upload).await?;
+        files.media.load_length(&mut upload).await.map_err(|error| self.app.problem_of(error))?;
+        Ok(upload)
     }
 }
 
 fn progress(upload: &Upload, offset: u64) -> [(HeaderName, String); 4] {
     let expires = httpdate::fmt_http_date(UNIX_EPOCH + Duration::from_secs(upload.expires_s));
     let offset = offset.to_string();
-    let length = upload.size.to_string();
-    [(OFFSET, offset), (LENGTH, length), (EXPIRES, expires), (header::CACHE_CONTROL, "no-store".into())]
+    let length = match upload.length {
+        Length::Deferred => (DEFER_LENGTH, "1".into()),
+        Length::Declared | Length::Supplied => (LENGTH, upload.size.to_string()),
+    };
+    [(OFFSET, offset), length, (EXPIRES, expires), (header::CACHE_CONTROL, "no-store".into())]
 }
 
 fn number(headers: &HeaderMap, name: HeaderName) -> Result<u64, Problem> {
     let number = headers.get(&name).and_then(|value| value.to_str().ok()?.parse().ok());
     number.ok_or_else(|| Problem::new(Code::PROTOCOL, format!("Send a number of bytes in {name}.")))
+}
+
+fn optional_number(headers: &HeaderMap, name: HeaderName) -> Result<Option<u64>, Problem> {
+    headers.contains_key(&name).then(|| number(headers, name)).transpose()
 }
 
 /// Reads the keys `filename` and `as_file`, and ignores others.

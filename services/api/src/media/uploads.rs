@@ -7,7 +7,7 @@ use axum::http::{HeaderMap, StatusCode, header};
 use futures_util::{Stream, StreamExt, TryStreamExt, stream};
 use serde::Deserialize;
 use throng_media::limits::WHOLE_BYTES_MAX;
-use throng_media::{Error, Upload, file_name, is_picture};
+use throng_media::{Error, Length, Upload, file_name, is_picture};
 use throng_wire::frame::{AddBlob, CheckBlob, ReleaseBlob};
 use throng_wire::{BlobId, ChannelId, Code, attributes};
 use tokio::time::{Instant, timeout_at};
@@ -112,11 +112,21 @@ pub(crate) async fn give_up_file(
 }
 
 impl Caller {
-    /// Registers a new blob. That precedes its first byte, so that no crash leaves bytes of which no shard knows.
     pub(super) async fn begin_upload(
         &self,
         channel: ChannelId,
         size: u64,
+        wishes: Wishes,
+    ) -> Result<Upload, Problem> {
+        self.begin_blob(channel, size, Length::Declared, wishes).await
+    }
+
+    /// Registers a new blob. That precedes its first byte, so that no crash leaves bytes of which no shard knows.
+    pub(super) async fn begin_blob(
+        &self,
+        channel: ChannelId,
+        size: u64,
+        length: Length,
         wishes: Wishes,
     ) -> Result<Upload, Problem> {
         let files = self.app.files()?;
@@ -126,9 +136,12 @@ impl Caller {
             let sentence = format!("A file has at most {most} bytes. Send a smaller one.");
             return Err(Problem::new(Code::BODY_TOO_LARGE, sentence));
         }
-        files.media.check_space(size).await.map_err(|error| self.app.problem_of(error))?;
+        // Each write checks the disk again, which is all that can be done for a stream.
+        let expected = if length == Length::Declared { size } else { 0 };
+        files.media.check_space(expected).await.map_err(|error| self.app.problem_of(error))?;
         let upload = files.signer.begin(self.bearer.tenant, channel, size, now_s() + UPLOAD_LIFE.as_secs());
         let mut upload = upload.map_err(|error| Problem::internal(&error))?;
+        upload.length = length;
         upload.name = wishes.name.as_deref().and_then(file_name);
         upload.as_file = wishes.as_file;
         self.check_quotas(upload.blob.id.kilobytes()).await?;
@@ -168,7 +181,10 @@ impl Caller {
     /// Stores what arrives of a body, and returns the new offset.
     pub(super) async fn append(&self, upload: &Upload, offset: u64, body: Body) -> Result<u64, Problem> {
         let appended = self.app.files()?.media.append(upload, offset, self.read(body)).await;
-        appended.map_err(|error| self.app.problem_of(error))
+        appended.map_err(|error| match error {
+            Error::TooLong if upload.length == Length::Deferred => super::streams::too_long(upload),
+            error => self.app.problem_of(error),
+        })
     }
 
     /// Returns a body up to where it is cut off, is too slow, or has had its turn. It fails if the login ends, because a thief could otherwise hold
