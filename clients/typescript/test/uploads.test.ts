@@ -70,7 +70,8 @@ test("a message waits for its files, which report their progress and can be canc
 test("an upload that has lost its connection continues with the next one", async () => {
   const { server, outbox, to, upload, sent } = await stage();
   outbox.send([outbox.add(to, fileOf("a"))], "");
-  outbox.add(to, fileOf("empty", ""));
+  const read = () => Promise.reject(new DOMException("a folder", "NotFoundError"));
+  outbox.add(to, Object.assign(fileOf("folder", ""), { arrayBuffer: read }));
   const first = await upload("a");
   first.onResumable?.("half");
   first.fail(thrown(failure("offline", "no answer")));
@@ -80,6 +81,17 @@ test("an upload that has lost its connection continues with the next one", async
   assert.equal(second.resume, "half");
   second.finish();
   await until(() => sent().length);
+});
+
+test("an empty file is sent", async () => {
+  const { outbox, to, upload, sent } = await stage();
+  outbox.send([outbox.add(to, fileOf("empty", ""))], "nothing");
+  const empty = await upload("empty");
+  empty.onProgress?.(0);
+  assert.equal(outbox.snapshot[0]?.progress, 1);
+  empty.finish();
+  await until(() => sent().length);
+  assert.deepEqual(sent(), [["nothing", "empty"]]);
 });
 
 test("an uploaded file can be added again, and mistakes throw before anything waits", async () => {

@@ -69,7 +69,7 @@ function Item({ upload, onRemove, focus }: { upload: OutboxFile; onRemove: () =>
         {!problem && keepsLocation(upload) && <small class="upload-note">May reveal where it was taken</small>}
         {isKeptAsFile(upload) && <small class="upload-note">No preview. Sent as a file, without its location</small>}
         <small class="upload-state">
-          {problem && !!file?.size && (
+          {problem && file && (file.size > 0 || upload.error?.code !== "unreadable") && (
             <button type="button" class="txt" onClick={retry}>
               Try again
             </button>

@@ -1,7 +1,9 @@
 /** Pictures, files, voice notes and videos. The stand-in has none of them. */
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, join } from "node:path";
 import { after, afterEach, before } from "node:test";
 import type { Browser, Locator, Page } from "playwright-core";
 import WebSocket from "ws";
@@ -67,6 +69,34 @@ scenario(
     await logOutWithFile(one);
   },
 );
+
+scenario("an empty file is sent, also after a reload, and a folder is refused", NO_NODE, async () => {
+  const page = await openWindow(browser, server.url);
+  await signUp(page, fresh("una"));
+  await startChat(page, [fresh("una")]);
+  const folder = mkdtempSync(join(tmpdir(), "throng-empty-"));
+  try {
+    writeFileSync(join(folder, "empty.txt"), "");
+    await page.route("**/files?*", () => {});
+    const session = await page.context().newCDPSession(page);
+    const { x, y } = (await field(page).boundingBox())!;
+    const data = { items: [], files: [folder, join(folder, "empty.txt")], dragOperationsMask: 1 };
+    await page.getByRole("button", { name: "Attach files" }).waitFor();
+    for (const type of ["dragEnter", "dragOver", "drop"] as const)
+      await session.send("Input.dispatchDragEvent", { type, x: x + 5, y: y + 5, data });
+    await page.getByText("This is a folder").waitFor();
+    await click(page, `Remove ${basename(folder)}`, "Send");
+    // The page asks before it is left, until the file is stored.
+    await untilIs(() => page.evaluate(() => dispatchEvent(new Event("beforeunload", { cancelable: true }))), Boolean);
+    await page.route("**/files?*", (route) => route.continue());
+    await page.reload();
+    const saved = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Download empty.txt" }).click();
+    assert.equal(readFileSync(await (await saved).path()).length, 0);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+});
 
 scenario("a photo that was seen shows without the server, until its message or the login ends", NO_NODE, async () => {
   const page = await openWindow(browser, server.url);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { File as NodeFile } from "node:buffer";
 import { test } from "node:test";
-import { encryptedTransfers } from "@throng/client/encryption";
+import { decryptFile, encryptedTransfers } from "@throng/client/encryption";
 import { isUprightPng, mayMove, withoutMetadata } from "../../src/files/animation.ts";
 import { Decrypted, withEncryption } from "../../src/files/encrypted.ts";
 import { prepare, scaleOf } from "../../src/files/prepare.ts";
@@ -20,6 +20,16 @@ test("two files to which the server gives one id keep their own content", async 
     const link = await decrypted.link(file, async () => ({ url, thumbnailUrl: url }), false);
     assert.equal(await (await fetch(link.url)).text(), text);
   }
+});
+
+test("an empty file is encrypted and read like any other", async () => {
+  let url = "";
+  const upload = async (_: string, content: Blob) => {
+    url = URL.createObjectURL(content);
+    return { id: "ab".repeat(16) };
+  };
+  const file = await encryptedTransfers({ upload } as never).upload("e2".repeat(16), new Blob([]));
+  assert.equal((await decryptFile(file, url)).size, 0);
 });
 
 const fileOf = (text: string, type = "", name = "a") =>

@@ -16,9 +16,9 @@ use super::{File, Files};
 const SEGMENT: u64 = 1 << 20;
 const TAG: u64 = 16;
 
-/// The size of the blob for a file of this size.
+/// The size of the blob for a file of this size. An empty file has one segment.
 pub(super) fn blob_size(size: u64) -> u64 {
-    size + size.div_ceil(SEGMENT) * TAG
+    size + size.div_ceil(SEGMENT).max(1) * TAG
 }
 
 fn cipher(key: &[u8; 32], index: u64, is_last: bool) -> (LessSafeKey, Nonce) {
@@ -120,4 +120,22 @@ async fn decrypt(key: &[u8; 32], from: &Path, to: &Path) -> io::Result<bool> {
         plain.write_all(bytes).await?;
     }
     plain.sync_all().await.map(|()| true)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn an_empty_file_has_a_blob_that_decrypts() {
+        let [plain, blob] = ["plain", "blob"].map(|name| {
+            std::env::temp_dir().join(format!("throng-client-{}-empty.{name}", std::process::id()))
+        });
+        let mut file = fs::File::create(&plain).await.expect("created");
+        let bytes = read_blob(&mut file, 0, &[1; 32], 0).await.expect("encrypted");
+        assert_eq!(bytes.len() as u64, blob_size(0));
+        fs::write(&blob, bytes).await.expect("written");
+        assert!(decrypt(&[1; 32], &blob, &plain).await.expect("readable"));
+        let _ = tokio::join!(fs::remove_file(&blob), fs::remove_file(&plain));
+    }
 }

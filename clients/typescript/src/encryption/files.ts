@@ -36,7 +36,7 @@ export function encryptedTransfers(plain: Transfers): Transfers {
     discard: (...args) => plain.discard(...args),
     links: (...args) => plain.links(...args),
     async upload(channel, content, options = {}) {
-      if (!isEncrypted(channel) || !content?.size) return plain.upload(channel, content, options);
+      if (!isEncrypted(channel) || !(content instanceof Blob)) return plain.upload(channel, content, options);
       const { signal, onProgress, name = (content as File).name } = options;
       const key = crypto.getRandomValues(new Uint8Array(32));
       const blob = await convert("encrypt", key, content);
@@ -68,7 +68,7 @@ export async function decryptFile(
   if (!answer.ok) throw thrown(failure("not_found", `the server answered ${answer.status}`));
   const damaged = thrown(failure("damaged", "this is not the file that was sent", "give up"));
   // The size decides what an app loads without asking.
-  if (Number(answer.headers.get("content-length")) > size + TAG * Math.ceil(size / SEGMENT)) {
+  if (Number(answer.headers.get("content-length")) > size + TAG * Math.ceil((size || 1) / SEGMENT)) {
     void answer.body?.cancel();
     throw damaged;
   }

@@ -45,7 +45,7 @@ export interface OutboxFile extends Destination, AddOptions {
   /** Defined once it is uploaded. */
   readonly result?: Attachment | undefined;
   /**
-   * Why the upload has failed: an error of `Transfers.upload`, or `unreadable` for a file that is empty, a folder, or
+   * Why the upload has failed: an error of `Transfers.upload`, or `unreadable` for a file that is a folder, or
    * gone. With the rule `retry`, it starts again with the next connection.
    */
   readonly error?: ThrongError | undefined;

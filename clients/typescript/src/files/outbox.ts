@@ -79,7 +79,7 @@ export class Files extends Source<readonly Entry[]> implements FileOutbox {
     if (!(checkType(file, "file", "object") instanceof Blob)) checkId((file as Attachment).id, "file");
     if (this.#isClosed) throw closed();
     if (this.snapshot.length >= WAITING_MAX) throw thrown(failure("limit", "too many files are waiting", "give up"));
-    const content = file instanceof Blob ? { file } : { file: undefined, result: file };
+    const content = file instanceof Blob ? { file, isEmpty: !file.size } : { file: undefined, result: file };
     const kept: Kept = { key: newKey(), channel, thread, asFile, described, ...content };
     this.#saved.put([kept]);
     this.#start([kept]);
@@ -157,12 +157,12 @@ export class Files extends Source<readonly Entry[]> implements FileOutbox {
     } = entry;
     const { transfers, prepare } = this.#options;
     try {
-      if (!(await isReadable(file)))
-        throw thrown(failure("unreadable", "the file is empty, a folder, or gone", "give up"));
+      if (!((file.size || entry.isEmpty) && (await isReadable(file))))
+        throw thrown(failure("unreadable", "the file is a folder, or gone", "give up"));
       const prepared = prepare && !asFile && !described ? await prepare(file, signal) : { content: file, described };
       const { content, poster } = prepared;
       this.#update(entry, { prepared });
-      const onProgress = (bytes: number) => this.#update(entry, { progress: bytes / content.size });
+      const onProgress = (bytes: number) => this.#update(entry, { progress: content.size ? bytes / content.size : 1 });
       // Preparing a file again need not give the same bytes.
       const resuming = content === file && {
         resume: entry.resume,
@@ -235,12 +235,9 @@ const isInterrupted = (result: SendOutcome): boolean =>
   result.outcome !== "stored" &&
   (result.outcome === "unknown" ? ["closed", "signed_out"] : ["offline"]).includes(result.error.code);
 
-/** A dropped folder looks like a file until it is read. */
+/** A dropped folder looks like a file until it is read. It may have the size 0, and an empty slice is always readable. */
 const isReadable = (file: File): Promise<boolean> =>
-  file
-    .slice(0, 1)
-    .arrayBuffer()
-    .then(
-      ({ byteLength }) => byteLength > 0,
-      () => false,
-    );
+  (file.size ? file.slice(0, 1) : file).arrayBuffer().then(
+    ({ byteLength }) => byteLength > 0 || !file.size,
+    () => false,
+  );

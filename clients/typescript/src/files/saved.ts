@@ -17,6 +17,8 @@ export interface Kept extends Omit<OutboxFile, "prepared" | "progress" | "error"
   /** Continues a large upload. */
   readonly resume?: string | undefined;
   readonly resultAt?: number | undefined;
+  /** Tells a file without bytes from one whose bytes were too many to save. */
+  readonly isEmpty?: boolean | undefined;
 }
 
 const isTooLarge = ({ file }: Kept): boolean => (file?.size ?? 0) > SAVED_BYTES_MAX;
@@ -69,10 +71,10 @@ export class Saved {
   }
 
   #write(table: IDBObjectStore, kept: Kept): IDBRequest {
-    const { key, channel, thread, file, asFile, described, resume, result, resultAt, message } = kept;
+    const { key, channel, thread, file, asFile, described, resume, result, resultAt, message, isEmpty } = kept;
     // A file that is too large comes back empty, which keeps its message from being sent without it.
     if (file && !this.#contents.has(key)) table.put(isTooLarge(kept) ? new File([], file.name) : file, key + CONTENT);
-    return table.put({ key, channel, thread, asFile, described, resume, result, resultAt, message }, key);
+    return table.put({ key, channel, thread, asFile, described, resume, result, resultAt, message, isEmpty }, key);
   }
 
   remove(keys: readonly string[]): void {
