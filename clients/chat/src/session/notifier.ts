@@ -4,11 +4,9 @@
  */
 
 import type { ChannelEvent, ChannelId } from "@throng/client";
-import { subscribe, unsubscribe } from "@throng/client/push";
 import { shareLogin, unshareLogin } from "@throng/client/worker";
 import type { Asked, Opened } from "../base/push-messages.ts";
 import { covers, go, hrefOf, route } from "../base/route.ts";
-import { SERVER } from "../base/server.ts";
 import { read, write } from "../base/storage.ts";
 import { Value } from "../base/value.ts";
 import { calls } from "../model/attention.ts";
@@ -17,18 +15,22 @@ import { findCause } from "./cause.ts";
 import { Notifications } from "./notifications.ts";
 import { Quiet } from "./quiet.ts";
 import type { Leaving, Session } from "./session.ts";
+import { type Delivery, Subscription } from "./subscription.ts";
 
 /** In this time, the reader may see a message in this or another window, or on another device. */
 const UNSEEN_MS = 700;
 
-/** `blocked`: the reader must allow them in the browser's settings first. `open`: only while a page is open. */
-export type Notifying = "off" | "on" | "open" | "blocked" | "missing";
+/**
+ * `blocked`: the reader must allow them in the browser's settings first. `open`, `refused` and `ended`: only while a
+ * page is open.
+ */
+export type Notifying = Delivery | "off" | "open" | "blocked" | "missing";
 
 export class Notifier extends Value<Notifying> {
   readonly quiet: Quiet;
   readonly #session: Session;
   readonly #shown: Notifications;
-  readonly #server: Parameters<typeof unsubscribe>[0];
+  readonly #subscription: Subscription;
   readonly #key: string;
   readonly #end = new AbortController();
   readonly #before = new Map<ChannelId, number>();
@@ -41,7 +43,7 @@ export class Notifier extends Value<Notifying> {
     session.onLeaving = (reason) => this.#close(reason);
     this.#session = session;
     this.#shown = new Notifications(session);
-    this.#server = { url: SERVER, token: session.accounts.token };
+    this.#subscription = new Subscription(session);
     this.quiet = new Quiet(session.accounts);
     this.quiet.load().catch(() => {}); // this also adjusts the working hours to summer time
     this.#key = `throng.notify.${session.me}`;
@@ -67,14 +69,14 @@ export class Notifier extends Value<Notifying> {
     }
   }
 
-  /** The reader may change the permission at any time, and the browser may end the subscription. */
+  /** The reader may change the permission at any time, and the browser or its push service may end the subscription. */
   async #review(): Promise<void> {
     const { permission } = Notification;
     if (permission === "denied") return this.set("blocked");
     if (permission !== "granted" || !read(this.#key)) return this.set("off");
-    if (!this.#isOn) return this.#start();
-    if (this.snapshot === "on" && (await hasSubscription())) return;
-    if (this.#isOn) await this.#subscribe();
+    if (!this.isOn) return this.#start();
+    if (this.snapshot === "on" && (await this.#subscription.isIntact())) return;
+    if (this.isOn) await this.#subscribe();
   }
 
   /** Asks the reader for permission, so it must be called for a click. */
@@ -91,13 +93,14 @@ export class Notifier extends Value<Notifying> {
     this.set("off");
     await this.#shown.withdraw();
     await unshareLogin(this.#session.me);
-    await unsubscribe(this.#server).catch(() => {}); // until this succeeds, the worker shows no texts
+    await this.#subscription.end().catch(() => {}); // until this succeeds, the worker shows no texts
   }
 
   /** The page no longer belongs to this account. When its login ends, no names or texts stay in the browser. */
   async #close(reason: Leaving): Promise<void> {
     this.#end.abort();
     if (reason === "switch") return;
+    this.#subscription.forget();
     if (reason === "logout") write(this.#key, undefined);
     await this.#shown.withdraw();
   }
@@ -114,17 +117,18 @@ export class Notifier extends Value<Notifying> {
     this.set("open");
     try {
       await registerWorker();
-      await subscribe(await navigator.serviceWorker.ready, this.#server);
+      const delivery = await this.#subscription.register();
       if (!read(this.#key) || this.#end.signal.aborted) return;
       await shareLogin(this.#session.accounts).catch(() => {}); // the worker can notify without the text
-      if (this.#isOn) this.set("on");
+      if (this.isOn) this.set(delivery);
     } catch {
       // The server or the browser sends no push messages, or there is no connection. The next review tries again.
     }
   }
 
-  get #isOn(): boolean {
-    return this.snapshot === "on" || this.snapshot === "open";
+  /** Whether notifications appear at least while a page is open. */
+  get isOn(): boolean {
+    return !["off", "blocked", "missing"].includes(this.snapshot);
   }
 
   /** Notifies of what is new since the last change of the list, and withdraws what was read. */
@@ -135,8 +139,8 @@ export class Notifier extends Value<Notifying> {
       const now = calling && calling + info.mentions; // an edit can add a mention to a message that is unread already
       const before = this.#before.get(info.id) ?? (this.#isComplete ? 0 : now);
       this.#before.set(info.id, now);
-      if (!this.#isComplete || !this.#isOn) this.#notified.set(info.id, info.head);
-      if (!this.#isOn || now === before) continue;
+      if (!this.#isComplete || !this.isOn) this.#notified.set(info.id, info.head);
+      if (!this.isOn || now === before) continue;
       if (!now) void this.#shown.withdraw(info.id);
       else if (now > before) setTimeout(() => this.#notify(info.id), UNSEEN_MS);
     }
@@ -148,7 +152,7 @@ export class Notifier extends Value<Notifying> {
     const view = this.#session.client.channel(id).info;
     // An open chat does not show a mention in one of its threads.
     const isUnseen = () => !isSeen(id) || view.snapshot.replyMentions > 0;
-    const isDue = () => !this.#end.signal.aborted && this.#isOn && calls(view.snapshot, Date.now()) && isUnseen();
+    const isDue = () => !this.#end.signal.aborted && this.isOn && calls(view.snapshot, Date.now()) && isUnseen();
     // The message may be read while the setting loads.
     if (!isDue() || (await this.quiet.isOn()) || !isDue()) return;
     // If the message cannot be loaded, the notification only says that there is one.
@@ -168,11 +172,6 @@ export class Notifier extends Value<Notifying> {
     const answer = data.type === "opened" ? isMine && "mine" : isMine && isSeen(data.channel) && "seen";
     ports[0]?.postMessage(answer);
   }
-}
-
-async function hasSubscription(): Promise<boolean> {
-  const worker = await navigator.serviceWorker.ready;
-  return !!(await worker.pushManager.getSubscription().catch(() => null));
 }
 
 const notifiers = new WeakMap<Session, Notifier>();

@@ -115,6 +115,8 @@ const HINTS: Readonly<Record<Notifying, string>> = {
   off: "For new messages in chats that you are not looking at. Muted chats stay quiet.",
   on: "Also while Throng is closed, as long as this browser runs.",
   open: "Only while Throng is open, because this browser or the server sends no push messages.",
+  refused: "Only while Throng is open: this browser’s push service refuses the server. Tell the people who run it.",
+  ended: "Only while Throng is open: this browser’s push service has ended the subscription, and gives no new one.",
   blocked: "This browser blocks them. Allow notifications for this page in the browser’s settings, then reload.",
   missing: "This browser has none, or the page is not on https. On an iPhone or iPad, add the page to the Home Screen.",
 };
@@ -122,7 +124,7 @@ const HINTS: Readonly<Record<Notifying, string>> = {
 function Notifications() {
   const notifier = notifierOf(useSession());
   const state = useView(notifier);
-  const isOn = state === "on" || state === "open";
+  const { isOn } = notifier;
   const sounds = useView(hasSound);
   return (
     <>

@@ -380,6 +380,49 @@ scenario("the switch shows what the browser has taken away", NO_NODE, async () =
   service.stop();
 });
 
+scenario("the switch shows that the push service refuses, and a dead endpoint is replaced", NO_NODE, async () => {
+  const service = await PushService.start();
+  const page = await openWindow(browser, server.url, ALLOWED);
+  await service.serve(page);
+  await page.reload();
+  const sender = new Accounts({ url: server.url });
+  await Promise.all([signUp(page, fresh("hal")), sender.signUp(fresh("ivy"), PASSWORD)]);
+  const members = [(await sender.find(fresh("hal")))!.id];
+  const { id } = await sender.request<{ id: string }>("POST", "/v1/channels", { class: "group", members });
+  const registering = page.waitForRequest((request) => request.method() === "PUT" && request.url().endsWith("/push"));
+  await turnOn(page, false);
+  const headers = { authorization: (await registering).headers().authorization! };
+  const state = async () => (await fetch(`${server.url}/v1/devices/self/push`, { headers })).json();
+  const sendWhileAway = async (isDone: (state: { subscribed: boolean; refused: boolean }) => unknown) => {
+    await page.goto(`${server.url}/licences.txt`);
+    await sender.request("POST", `/v1/channels/${id}/messages`, { text: "hello" });
+    await untilIs(state, isDone);
+    await page.goto(server.url);
+  };
+  const expectHint = async (words: string) => {
+    await click(page, "Account", "Settings");
+    await page.getByText(words).waitFor();
+  };
+  await expectHint("Also while Throng is closed");
+
+  service.refusals.set(1, 403);
+  await sendWhileAway(({ refused }) => refused);
+  await expectHint("push service refuses the server");
+
+  service.refusals.set(1, 410);
+  await sendWhileAway(({ subscribed }) => subscribed === false);
+  await expectHint("Also while Throng is closed");
+  await sendWhileAway(() => service.messages.length);
+  await expectHint("Also while Throng is closed");
+
+  service.refusals.set(2, 404);
+  await page.evaluate(() => localStorage.setItem("pushIsStuck", "yes"));
+  await sendWhileAway(({ subscribed }) => subscribed === false);
+  await expectHint("has ended the subscription");
+  assert.equal((await state()).subscribed, false);
+  service.stop();
+});
+
 scenario("notifications are offered once, after the first message of the user", false, async () => {
   const page = await openWindow(browser, server.url);
   const other = await openWindow(browser, server.url);

@@ -8,11 +8,15 @@ import type { Page } from "playwright-core";
 
 export class PushService {
   readonly messages: string[] = [];
+  /** The statuses with which it refuses subscriptions, by their numbers from 1. */
+  readonly refusals = new Map<number, number>();
   readonly #keys = createECDH("prime256v1");
   readonly #secret = randomBytes(16);
   readonly #server = createServer(async (request, response) => {
-    this.messages.push(this.#decrypt(Buffer.concat(await request.toArray())));
-    response.writeHead(201).end();
+    const message = this.#decrypt(Buffer.concat(await request.toArray()));
+    const refusal = this.refusals.get(Number(request.url?.slice(1)));
+    if (!refusal) this.messages.push(message);
+    response.writeHead(refusal ?? 201).end();
   });
 
   static async start(): Promise<PushService> {
@@ -29,15 +33,26 @@ export class PushService {
     this.#server.close();
   }
 
-  /** The page subscribes here, because a browser under test has no push service. */
+  /**
+   * The page subscribes here, because a browser under test has no push service. After `unsubscribe`, it gets the next
+   * number, unless `localStorage.pushIsStuck` is set.
+   */
   async serve(page: Page): Promise<void> {
-    const subscription = {
-      endpoint: `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}/alice`,
-      keys: { p256dh: this.#keys.getPublicKey("base64url"), auth: this.#secret.toString("base64url") },
-    };
-    await page.addInitScript((json) => {
-      PushManager.prototype.subscribe = async () => ({ toJSON: () => json }) as unknown as PushSubscription;
-    }, subscription);
+    const origin = `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
+    const keys = { p256dh: this.#keys.getPublicKey("base64url"), auth: this.#secret.toString("base64url") };
+    await page.addInitScript(
+      ({ origin, keys }) => {
+        const current = async () => {
+          const number = Number(localStorage.pushNumber ?? 1);
+          const endpoint = `${origin}/${number}`;
+          const unsubscribe = async () => !localStorage.pushIsStuck && !!(localStorage.pushNumber = number + 1);
+          const subscription = { endpoint, options: {}, unsubscribe, toJSON: () => ({ endpoint, keys }) };
+          return subscription as unknown as PushSubscription;
+        };
+        Object.assign(PushManager.prototype, { subscribe: current, getSubscription: current });
+      },
+      { origin, keys },
+    );
   }
 
   #decrypt(body: Buffer): string {
