@@ -55,6 +55,7 @@ pub mod files;
 mod limits;
 pub mod mint;
 mod options;
+mod pem;
 mod route;
 pub mod search;
 mod store;

@@ -39,8 +39,8 @@ pub struct Minter {
 #[derive(Debug, thiserror::Error)]
 pub enum MintError {
     /// The key file cannot be read.
-    #[error("cannot read the signing key")]
-    Read(#[source] io::Error),
+    #[error("cannot read the signing key: {0}")]
+    Read(io::Error),
     /// The file is not an Ed25519 key in PKCS#8 format.
     #[error("not an Ed25519 key in PKCS#8: {0}")]
     Key(ring::error::KeyRejected),
@@ -58,7 +58,7 @@ impl Minter {
     /// # Errors
     /// [`MintError`] if the file cannot be read or does not contain an Ed25519 key.
     pub fn from_file(path: &Path) -> Result<Self, MintError> {
-        let content = std::fs::read(path).map_err(MintError::Read)?;
+        let content = crate::pem::read(path).map_err(MintError::Read)?;
         Self::from_pkcs8(&pem_to_der(&content).unwrap_or(content))
     }
 

@@ -71,12 +71,12 @@ pub fn root_store(roots: &Roots) -> io::Result<RootCertStore> {
 
 fn add(store: &mut RootCertStore, file: &Path) -> io::Result<()> {
     let named = |error: &dyn core::fmt::Display| io::Error::other(format!("{}: {error}", file.display()));
-    let bytes = std::fs::read(file).map_err(|error| named(&error))?;
+    let bytes = crate::pem::read(file).map_err(|error| named(&error))?;
     let text = String::from_utf8_lossy(&bytes).replace('\u{feff}', ""); // editors on Windows write a byte order mark
     let certificates: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(text.as_bytes()).collect();
     let (added, _) = store.add_parsable_certificates(certificates.map_err(|error| named(&error))?);
     if added == 0 {
-        return Err(named(&"no certificate in it; it must be PEM, saved as UTF-8"));
+        return Err(named(&"no certificate in it; it must be PEM"));
     }
     Ok(())
 }

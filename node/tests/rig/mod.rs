@@ -58,7 +58,7 @@ pub(crate) fn chat(command: &mut Command, lines: &str) -> String {
     said.stdout
 }
 
-fn run_with(command: &mut Command, input: Stdio) -> Said {
+pub(crate) fn run_with(command: &mut Command, input: Stdio) -> Said {
     let files = [(); 2].map(|()| tempfile::tempfile().expect("a temporary file"));
     let [out, err] = files.each_ref().map(|file| file.try_clone().expect("a second handle"));
     let code = run_within(command.stdin(input).stdout(out).stderr(err), PATIENCE).expect("it ends").code();

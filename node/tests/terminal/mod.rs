@@ -78,6 +78,26 @@ fn edits_do_not_push_messages_off_the_screen() {
 }
 
 #[test]
+fn piped_lines_lose_their_byte_order_mark_and_utf_16_is_named() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start_limited(dir.path());
+    let chat = || command(&node, dir.path(), "alice", &["chat", "--with", "bob"]);
+    rig::chat(&mut chat(), "\u{feff}first\r\n\u{feff}/edit 3 changed\r");
+    for bytes in [&b"\xff\xfeh\0i\0\n\0"[..], b"h\0i\0\n\0"] {
+        let path = dir.path().join("lines.txt");
+        std::fs::write(&path, bytes).expect("written");
+        let said = rig::run_with(&mut chat(), std::fs::File::open(path).expect("it exists").into());
+        assert!(
+            said.code == Some(1) && said.stderr.contains("line 1 of the input is in UTF-16"),
+            "{}",
+            said.stderr
+        );
+    }
+    let printed = rig::chat(&mut chat(), "/after 2");
+    assert!(printed.contains("#3 alice: changed (edited)\n") && !printed.contains("#5"), "{printed}");
+}
+
+#[test]
 fn a_command_finds_a_gateway_from_one_url_and_keeps_the_list() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = Node::start_limited(dir.path());

@@ -7,6 +7,7 @@ mod files;
 pub(crate) mod format;
 mod history;
 mod input;
+mod lines;
 mod search;
 
 use std::io::IsTerminal;
@@ -18,10 +19,10 @@ use throng_runtime::{errln, outln};
 use throng_wire::frame::{ChannelClass, Freshness, Mark};
 use throng_wire::limits::{FILES_MAX, NAME_MAX};
 use throng_wire::{ChannelId, ContentState, EventKind, Seq, Setting};
-use tokio::io::{AsyncBufReadExt, BufReader};
 
 use self::conversation::{Conversation, sign_in};
 pub(crate) use self::encryption::keys;
+use self::lines::Lines;
 pub(crate) use self::search::search;
 use crate::chat::connect::{Connection, block_on, chain};
 use crate::chat::device::Use;
@@ -67,13 +68,13 @@ pub(crate) fn chat(args: &ChatArgs) -> Result<(), Failure> {
         outln!("chatting as {}{how}; /help lists the commands, Ctrl-D exits", args.connect.user);
         let after = talk.print_backlog().await?;
         let mut events = talk.subscribe(after).await?;
-        let mut lines = BufReader::new(tokio::io::stdin()).lines();
+        let mut lines = Lines::new();
         // A script that reads the messages gets nothing else, and they stay unread.
         let is_watched = std::io::stdout().is_terminal();
         let mut notices = talk.client.notices();
         loop {
             tokio::select! {
-                line = lines.next_line() => match line.map_err(|e| failed("cannot read the input", &e))? {
+                line = lines.next() => match line? {
                     Some(line) if talk.run(&line).await?.is_continue() => {}
                     Some(_) | None => break,
                 },
