@@ -124,3 +124,9 @@ pub(crate) const WINDOW_MIN: f64 = 256.0;
 
 /// Requests that `run push` has in flight.
 pub(crate) const PUSH_CONNECTIONS: usize = 32;
+
+/// Nodes, shards, replicas and cores in a capacity claim.
+pub(crate) const CLUSTER_COUNTS: RangeInclusive<u64> = 1..=1_000_000;
+
+/// Each cost in a capacity claim. The largest is the size of a node's state, in bytes.
+pub(crate) const COSTS: RangeInclusive<f64> = 0.0..=1e15;

@@ -55,6 +55,7 @@ use std::process::ExitCode;
 use clap::{CommandFactory, Parser, Subcommand};
 use clap_complete::Shell;
 use throng_runtime::errln;
+use throng_runtime::text::without_passwords;
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
@@ -110,16 +111,20 @@ fn main() -> ExitCode {
     let _ = rustix::thread::disable_transparent_huge_pages(true);
     let args = match Cli::try_parse() {
         Ok(args) => args,
-        Err(error) => {
-            let _ = error.print();
-            // clap exits with 2 for usage errors, but here 2 means "preflight".
-            return if error.use_stderr() { exit::Exit::Usage.into() } else { ExitCode::SUCCESS };
+        // clap exits with 2 for usage errors, but here 2 means "preflight".
+        Err(error) if error.use_stderr() => {
+            errln!("{}", without_passwords(error.to_string().trim_end()));
+            return exit::Exit::Usage.into();
+        }
+        Err(help) => {
+            let _ = help.print();
+            return ExitCode::SUCCESS;
         }
     };
     match run(args) {
         Ok(exit) => exit.into(),
         Err(failure) => {
-            errln!("throng-loadgen: {}", failure.text);
+            errln!("throng-loadgen: {}", without_passwords(&failure.text));
             failure.exit.into()
         }
     }

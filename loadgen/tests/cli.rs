@@ -58,6 +58,31 @@ fn a_missing_key_and_a_bad_target_are_usage_errors_with_one_sentence() {
 }
 
 #[test]
+fn no_refusal_repeats_a_password() {
+    let url = "ftp://alice:swordfish@127.0.0.1:1";
+    for args in [
+        &["run", "idle", url][..],
+        &["run", "idle", "--sessions", url],
+        &["plan", "--users", "9", "--from", url],
+    ] {
+        let output = loadgen(args);
+        let text = String::from_utf8_lossy(&output.stderr);
+        assert!(code(&output) == 1 && text.contains("(hidden)@127") && !text.contains("swordfish"), "{text}");
+    }
+}
+
+#[test]
+fn a_key_in_utf_16_is_refused_with_that_cause() {
+    let key = key("utf-16");
+    let text = format!("\u{feff}{}", std::fs::read_to_string(&key).expect("text"));
+    std::fs::write(&key, text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>())
+        .expect("written");
+    let output = loadgen(&["run", "idle", "--target", &nobody(), "--key", &key.to_string_lossy()]);
+    assert!(String::from_utf8_lossy(&output.stderr).contains("UTF-16; save it as UTF-8"), "{output:?}");
+    let _ = std::fs::remove_file(key);
+}
+
+#[test]
 fn an_unreachable_target_fails_the_preflight() {
     let key = key("preflight");
     for scenario in ["idle", "messenger", "publish"] {

@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use throng_runtime::text::without_passwords;
+
 /// Why a command failed.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum Failure {
@@ -34,24 +36,6 @@ impl Failure {
             Self::NotReady(_) => 3,
         }
     }
-}
-
-/// Hides the credentials of the URLs in a message, which ends up in the logs of services and timers.
-fn without_passwords(message: &str) -> String {
-    let hide = |word: &str| {
-        let (shown, hidden) = match word.split_once("password=") {
-            Some((before, _)) => (before, "password=(hidden)"),
-            None => (word, ""),
-        };
-        let parts =
-            shown.split_once("://").and_then(|(scheme, rest)| Some((scheme, rest.rsplit_once('@')?.1)));
-        match parts {
-            Some((scheme, place)) => format!("{scheme}://(hidden)@{place}{hidden}"),
-            None => format!("{shown}{hidden}"),
-        }
-    };
-    let line = |line: &str| line.split(' ').map(hide).collect::<Vec<_>>().join(" ");
-    message.split('\n').map(line).collect::<Vec<_>>().join("\n")
 }
 
 impl From<throng_ops::Error> for Failure {

@@ -1,4 +1,5 @@
-//! Turns the files and bodies that people supply into text, however their editor or shell has saved them.
+//! Turns the files and bodies that people supply into text, however their editor or shell has saved them, and
+//! helps with the messages about them.
 
 use std::borrow::Cow;
 use std::fs::File;
@@ -99,6 +100,24 @@ pub fn hint_at_lookalike(line: &str) -> String {
         Some(format!("; the line has U+{:04X}, {name}", u32::from(letter)))
     };
     line.chars().find_map(hint).unwrap_or_default()
+}
+
+/// Hides the credentials of the URLs in a message, which ends up in the logs of services and timers.
+pub fn without_passwords(message: &str) -> String {
+    let hide = |word: &str| {
+        let (shown, hidden) = match word.split_once("password=") {
+            Some((before, _)) => (before, "password=(hidden)"),
+            None => (word, ""),
+        };
+        let parts =
+            shown.split_once("://").and_then(|(scheme, rest)| Some((scheme, rest.rsplit_once('@')?.1)));
+        match parts {
+            Some((scheme, place)) => format!("{scheme}://(hidden)@{place}{hidden}"),
+            None => format!("{shown}{hidden}"),
+        }
+    };
+    let line = |line: &str| line.split(' ').map(hide).collect::<Vec<_>>().join(" ");
+    message.split('\n').map(line).collect::<Vec<_>>().join("\n")
 }
 
 #[cfg(test)]

@@ -90,7 +90,6 @@ impl Record {
         if record.claim.messages_per_second == 0 || record.claim.objectives.trim().is_empty() {
             return Err(failure("a claim needs a rate and objectives".into()));
         }
-        record.profile.check().map_err(|why| failure(why.to_string()))?;
         Ok(record)
     }
 

@@ -13,6 +13,7 @@ mod doctor;
 mod knee;
 mod machine;
 mod plan;
+mod rules;
 mod search;
 mod sustained;
 mod trial;

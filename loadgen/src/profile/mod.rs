@@ -25,6 +25,7 @@ use crate::toml_file;
 pub(crate) use layout::Layout;
 pub(crate) use mix::Mix;
 pub(crate) use options::Options;
+pub(crate) use rules::value;
 pub(crate) use workload::Workload;
 
 /// Names and texts of the built-in profiles.
@@ -149,7 +150,7 @@ impl Profile {
         Ok(profile)
     }
 
-    /// Reads a built-in profile or a file. [`Workload::new`] checks the values.
+    /// Reads a built-in profile or a file, and checks the values that do not depend on the command line.
     fn read(source: &str) -> anyhow::Result<Self> {
         let text = match built_in(source) {
             Some(text) => text.to_owned(),

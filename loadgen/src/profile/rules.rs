@@ -3,12 +3,13 @@
 use std::fmt::Display;
 use std::ops::RangeInclusive;
 
-use anyhow::{bail, ensure};
+use anyhow::{anyhow, bail, ensure};
 use throng_wire::limits::{BODY_MAX_CAP, CREATE_MEMBERS_MAX, PAGE_EVENTS_MAX};
 
 use super::{Group, Past, Profile};
 use crate::lane::BODY_MIN;
 use crate::limits::{GROUP_SIZE_MAX, MEMBERSHIPS_MAX, SESSION_CHANNELS_MAX};
+use crate::toml_file::{Contents, Invalid};
 
 /// Numbers of sessions. Each is a member of at least one channel.
 pub(super) const SESSIONS: RangeInclusive<usize> = 2..=MEMBERSHIPS_MAX;
@@ -22,38 +23,48 @@ const SHARES: RangeInclusive<f64> = 0.000_001..=1.0;
 /// How far the sum of shares may be from 1, so that thirds can be written as 0.333.
 const SHARES_TOLERANCE: f64 = 0.002;
 
+impl Contents for Profile {
+    fn check_values(&self) -> Result<(), Invalid> {
+        self.check()
+    }
+}
+
 impl Profile {
     /// Checks the values that do not depend on the command line.
-    pub(crate) fn check(&self) -> anyhow::Result<()> {
-        within("sessions", self.sessions, SESSIONS)?;
-        within("think_time", self.think_time, 0.0001..=86_400.0)?;
-        within("read_ratio", self.read_ratio, READ_RATIOS)?;
-        within("online_share", self.online_share, SHARES)?;
-        within("devices_per_user", self.devices_per_user, 1.0..=64.0)?;
-        within("peak_factor", self.peak_factor, 1.0..=1000.0)?;
-        within("sleeping_share", self.sleeping_share.unwrap_or(1.0), SHARES)?;
-        ensure!(self.text.as_ref().is_none_or(|text| !text.trim().is_empty()), "text has no words");
-        within("reads.page", self.reads.page, 1..=PAGE_EVENTS_MAX as u16)?;
-        within("reads.older_share", self.reads.older_share, 0.0..=1.0)?;
-        for group in &self.groups {
-            within("groups.size", group.size, 2..=GROUP_SIZE_MAX)?;
+    pub(crate) fn check(&self) -> Result<(), Invalid> {
+        value("sessions", self.sessions, SESSIONS)?;
+        value("think_time", self.think_time, 0.0001..=86_400.0)?;
+        value("read_ratio", self.read_ratio, READ_RATIOS)?;
+        value("online_share", self.online_share, SHARES)?;
+        value("devices_per_user", self.devices_per_user, 1.0..=64.0)?;
+        value("peak_factor", self.peak_factor, 1.0..=1000.0)?;
+        value("sleeping_share", self.sleeping_share.unwrap_or(1.0), SHARES)?;
+        if self.text.as_ref().is_some_and(|text| text.trim().is_empty()) {
+            return Err(Invalid::new("text", anyhow!("text has no words")));
+        }
+        value("reads.page", self.reads.page, 1..=PAGE_EVENTS_MAX as u16)?;
+        value("reads.older_share", self.reads.older_share, 0.0..=1.0)?;
+        for (row, group) in self.groups.iter().enumerate() {
+            cell(row, "groups.size", group.size, 2..=GROUP_SIZE_MAX)?;
             // Only the creator can add those who are offline.
-            within("groups.offline", group.offline, 0..=CREATE_MEMBERS_MAX.min(group.size - 1))?;
-            within("groups.per_session", group.per_session, 1..=SESSION_CHANNELS_MAX)?;
+            cell(row, "groups.offline", group.offline, 0..=CREATE_MEMBERS_MAX.min(group.size - 1))?;
+            cell(row, "groups.per_session", group.per_session, 1..=SESSION_CHANNELS_MAX)?;
         }
         if [0, 1].into_iter().any(|offline| self.direct(offline).count() > 1) {
-            bail!(
+            let why = anyhow!(
                 "groups.size = 2 may appear only once with the same `offline`: two users have one direct chat"
             );
+            return Err(Invalid::new("groups", why));
         }
-        within("activity.read_marks", self.activity.read_marks, 0.0..=1.0)?;
-        within("activity.typing", self.activity.typing, 0.0..=100.0)?;
-        within("activity.presence", self.activity.presence, 0.0..=100.0)?;
-        within("activity.renewals", self.activity.renewals, 0.0..=100.0)?;
+        value("activity.read_marks", self.activity.read_marks, 0.0..=1.0)?;
+        value("activity.typing", self.activity.typing, 0.0..=100.0)?;
+        value("activity.presence", self.activity.presence, 0.0..=100.0)?;
+        value("activity.renewals", self.activity.renewals, 0.0..=100.0)?;
         self.past.as_ref().map_or(Ok(()), Past::check)?;
-        within("the sum of groups.per_session", self.channels_per_session(), 1..=SESSION_CHANNELS_MAX)?;
-        for message in &self.messages {
-            within("messages.bytes", message.bytes, BODY_MIN..=BODY_MAX_CAP)?;
+        within("the sum of groups.per_session", self.channels_per_session(), 1..=SESSION_CHANNELS_MAX)
+            .map_err(|why| Invalid::new("groups", why))?;
+        for (row, message) in self.messages.iter().enumerate() {
+            cell(row, "messages.bytes", message.bytes, BODY_MIN..=BODY_MAX_CAP)?;
         }
         shares("groups.share", self.groups.iter().map(|group| group.share))?;
         shares("messages.share", self.messages.iter().map(|message| message.share))
@@ -97,10 +108,12 @@ impl Profile {
 }
 
 impl Past {
-    pub(crate) fn check(&self) -> anyhow::Result<()> {
-        within("past.chats", self.chats, 2..=SESSION_CHANNELS_MAX)?;
-        ensure!(self.chats.is_multiple_of(2), "past.chats must be even, not {}", self.chats);
-        within("past.users", self.users, self.chats + 1..=MEMBERSHIPS_MAX)
+    pub(crate) fn check(&self) -> Result<(), Invalid> {
+        value("past.chats", self.chats, 2..=SESSION_CHANNELS_MAX)?;
+        if !self.chats.is_multiple_of(2) {
+            return Err(Invalid::new("past.chats", anyhow!("past.chats must be even, not {}", self.chats)));
+        }
+        value("past.users", self.users, self.chats + 1..=MEMBERSHIPS_MAX)
     }
 }
 
@@ -114,14 +127,33 @@ pub(super) fn within<T: PartialOrd + Display>(
     Ok(())
 }
 
-fn shares(key: &str, shares: impl Iterator<Item = f64>) -> anyhow::Result<()> {
+/// Checks the value of a key in the file.
+pub(crate) fn value<T: PartialOrd + Display>(
+    key: &str,
+    value: T,
+    range: RangeInclusive<T>,
+) -> Result<(), Invalid> {
+    within(key, value, range).map_err(|why| Invalid::new(key, why))
+}
+
+/// Checks the value of a key in one entry of an array.
+fn cell<T: PartialOrd + Display>(
+    row: usize,
+    key: &str,
+    cell: T,
+    range: RangeInclusive<T>,
+) -> Result<(), Invalid> {
+    value(key, cell, range).map_err(|invalid| Invalid { row: Some(row), ..invalid })
+}
+
+fn shares(key: &str, shares: impl Iterator<Item = f64>) -> Result<(), Invalid> {
     let mut sum = 0.0;
-    for share in shares {
-        within(key, share, SHARES)?;
+    for (row, share) in shares.enumerate() {
+        cell(row, key, share, SHARES)?;
         sum += share;
     }
     if (sum - 1.0).abs() > SHARES_TOLERANCE {
-        bail!("the values of {key} must add up to 1, not to {sum:.3}");
+        return Err(Invalid::new(key, anyhow!("the values of {key} must add up to 1, not to {sum:.3}")));
     }
     Ok(())
 }

@@ -36,11 +36,10 @@ impl Workload {
         Self::of(Profile::read(&args.profile).map_err(Failure::usage)?, args)
     }
 
-    /// Checks a profile with these options.
+    /// Applies the options to a profile that has passed its own checks, and checks the result.
     pub(crate) fn of(mut profile: Profile, args: &Options) -> Result<Self, Failure> {
         check_options(args).map_err(Failure::usage)?;
         let invalid = |why: anyhow::Error| Failure::usage(why.context(args.profile.clone()));
-        profile.check().map_err(invalid)?;
         profile.sessions = args.sessions.unwrap_or(profile.sessions);
         profile.read_ratio = args.read_ratio.unwrap_or(profile.read_ratio);
         if let Some(rate) = args.rate {

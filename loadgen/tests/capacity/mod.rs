@@ -221,4 +221,19 @@ fn a_claim_may_be_in_utf_16_and_a_mistake_in_it_names_the_line_and_the_key() {
     };
     assert_eq!(plan(CLAIM).0, 0);
     assert_contains(&plan("\nschema = 'one'").1, &["claim.toml, line 2 (schema = 'one')"]);
+    for (from, to, words) in [
+        (
+            "= 0.0002",
+            "= nan",
+            "line 45 (cpu_seconds_per_message = nan): costs.cpu_seconds_per_message must be",
+        ),
+        ("replicas = 3", "replicas = 0", "line 40 (replicas = 0): cluster.replicas must be"),
+        (
+            "bytes = 64",
+            "bytes = 8",
+            "line 62 (messages = [{ bytes = 8, share = 1.0 }]): messages.bytes must be",
+        ),
+    ] {
+        assert_contains(&plan(&CLAIM.replace(from, to)).1, &[words]);
+    }
 }

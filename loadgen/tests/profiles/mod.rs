@@ -48,20 +48,28 @@ fn an_invalid_profile_gets_one_sentence_with_file_and_key() {
         ("sessions = 2000", "sessions = -1", "(sessions = -1)"),
         ("sessions = 2000", "sessions =\u{a0}2000", "U+00A0"),
         ("[reads]", "[reads", "([reads)"),
-        ("think_time = 60.0", "think_time = 0", "think_time must be from"),
+        ("think_time = 60.0", "think_time = 0", "line 8 (think_time = 0): think_time must be from"),
         ("think_time = 60.0", "think_time = nan", "think_time must be from"),
         ("think_time = 60.0", "think_time = 0.0001", "divided by think_time) must be from"),
         ("read_ratio = 1.0", "read_ratio = -1.0", "read_ratio must be from"),
         ("size = 10,", "size = 5000,", "groups.size = 5000 is larger than the 2000 sessions"),
         ("size = 10, offline = 6", "size = 2", "groups.size = 2 may appear only once"),
-        ("offline = 6", "offline = 10", "groups.offline must be from 0 to 9"),
+        (
+            "offline = 6",
+            "offline = 10",
+            "line 25 ({ size = 10, offline = 10, share = 0.05, per_session = 1 },): groups.offline must be from 0 to 9",
+        ),
         (
             "[reads]",
             "[past]\nname = \"a\"\nusers = 2000\nchats = 10\n[reads]",
             "past.users and past.chats are too small",
         ),
         ("share = 0.15", "share = 0.0", "groups.share must be from"),
-        ("share = 0.35", "share = 0.5", "messages.share must add up to 1"),
+        (
+            "share = 0.35",
+            "share = 0.5",
+            "line 29 (messages = [): the values of messages.share must add up to 1",
+        ),
         ("bytes = 64", "bytes = 8", "messages.bytes must be from 32"),
     ] {
         assert!(original.contains(from), "{from}");
