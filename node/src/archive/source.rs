@@ -48,12 +48,13 @@ impl Source {
     /// [`Failure::Runtime`] if a manifest is missing, damaged or of another version, or the series has several clusters.
     pub(crate) fn open(location: &Location) -> Result<Self, Failure> {
         let repository = Repository::new(location)?;
-        let names = if repository.size(MANIFEST).is_ok() {
-            Vec::new()
-        } else {
-            repository.backups().unwrap_or_default()
-        };
         let failed = |error| Failure::runtime(location, error);
+        let names = match repository.size(MANIFEST).map(|_| Vec::new()).or_else(|_| repository.backups()) {
+            Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => {
+                Vec::new()
+            }
+            listed => listed.map_err(failed)?,
+        };
         let Some(newest) = repository.last_finished(names.iter()).map_err(failed)? else {
             return Self::at(location).map(Self::with_reader);
         };

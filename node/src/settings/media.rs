@@ -52,6 +52,9 @@ impl MediaSection {
         let every_ms = every_ms.filter(|ms| (1_000..=3_600_000).contains(ms)).ok_or_else(wrong)?;
         let store = self.store.as_deref().map(str::parse).transpose();
         let store = store.map_err(|error| Failure::Config(format!("media.store: {error}")))?;
+        if let Some(Location::Bucket(url)) = &store {
+            url.check_variables().map_err(|bad| Failure::Config(format!("media.store: {bad}")))?;
+        }
         let is_s3 = matches!(store, Some(Location::Bucket(_)));
         let file_bytes_max = u64::from(self.file_mb_max.unwrap_or(2_000)) * 1_000_000;
         if is_s3 && file_bytes_max > S3_BLOB_BYTES_MAX {

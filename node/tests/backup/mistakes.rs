@@ -1,8 +1,9 @@
 //! Restores that are interrupted, repeated, or given the wrong backup or the wrong nodes.
 
-use std::io::{self, Read, Write};
+use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::{Shutdown, TcpStream};
 use std::path::Path;
+use std::sync::mpsc;
 use std::{fs, thread};
 
 use serde_json::json;
@@ -204,4 +205,26 @@ fn a_refused_url_is_not_repeated_with_its_password() {
         "{}",
         said.stderr
     );
+}
+
+#[test]
+fn a_store_that_refuses_to_list_a_series_is_not_taken_for_a_broken_backup() {
+    let listener = own_listener();
+    let series = format!("http://{}/chat/series", listener.local_addr().expect("bound"));
+    let (sender, heads) = mpsc::channel();
+    thread::spawn(move || {
+        for mut stream in listener.incoming().flatten() {
+            let lines = BufReader::new(&stream).lines().map_while(Result::ok);
+            let head = Vec::from_iter(lines.take_while(|line| !line.is_empty())).join("\n");
+            let status = if head.contains("list-type") { 403 } else { 404 };
+            let _ = sender.send(head);
+            let _ = write!(stream, "HTTP/1.1 {status} No\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
+        }
+    });
+    let variables =
+        [("AWS_ACCESS_KEY_ID", "id\n"), ("AWS_SECRET_ACCESS_KEY", "key"), ("AWS_SESSION_TOKEN", "")];
+    let said = rig::run(rig::program().args(["backup", "check", &series]).envs(variables));
+    assert_refused(&said, 1, &["403"]);
+    let head = heads.recv().expect("a request");
+    assert!(head.contains("Credential=id/") && !head.contains("security-token"), "{head}");
 }

@@ -74,6 +74,20 @@ fn a_check_fails_without_the_keys_that_a_start_needs() {
 }
 
 #[test]
+fn variables_of_aws_may_have_blanks_around_them_and_wrong_ones_are_named() {
+    let dir = folder("[media]\nstore = 's3://chat'");
+    let with = |name, value| {
+        let mut command = rig::program();
+        command.current_dir(dir.path()).args(["config", "check", "--config", "throng.toml"]);
+        rig::run(command.env(name, value))
+    };
+    assert_eq!(with("AWS_ACCESS_KEY_ID", "AKIA1\r\n").code, Some(0));
+    assert_eq!(with("AWS_ENDPOINT_URL", "").code, Some(0));
+    assert_refused(&with("AWS_ACCESS_KEY_ID", "AKIA\n1"), 2, &["AWS_ACCESS_KEY_ID has a space"]);
+    assert_refused(&with("AWS_ENDPOINT_URL", "minio:9000"), 2, &["AWS_ENDPOINT_URL must be a URL"]);
+}
+
+#[test]
 fn no_refusal_repeats_the_password_of_a_url() {
     for args in [
         &["backup", "https://key:hunter2@s3.example/bucket"][..],

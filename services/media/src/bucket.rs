@@ -12,10 +12,10 @@ use object_store::{
     BackoffConfig, ClientConfigKey, MultipartId, ObjectStore, ObjectStoreExt, PutPayload, RetryConfig,
 };
 
-use crate::Error;
 use crate::blocks::Blocks;
 use crate::limits::{S3_REQUEST_TIME_MAX, S3_RETRIES, S3_RETRY_TIME_MAX, S3_SILENCE_MAX};
 use crate::location::BucketUrl;
+use crate::{Error, aws_variables};
 
 /// The ending of an object with the key and the id of an open multipart upload. A list of objects does not show those.
 const NOTE: &str = "multipart";
@@ -48,7 +48,8 @@ impl Bucket {
     ) -> Result<Self, Error> {
         // reqwest takes the provider of the process. An error means that there is one already.
         let _ = rustls::crypto::ring::default_provider().install_default();
-        let builder = AmazonS3Builder::from_env();
+        url.check_variables().map_err(|bad| Error::Store(bad.into()))?;
+        let builder = aws_variables::builder();
         let seconds = |time: Duration| format!("{}s", time.as_secs());
         let endpoint = url.endpoint.clone().unwrap_or_else(|| default_endpoint(&builder));
         let builder = builder
@@ -150,7 +151,7 @@ impl crate::Location {
     /// Adds the server that `s3://` stands for in this process. In another one, it may be a server of strangers.
     pub fn with_endpoint(&self) -> Self {
         let Self::Bucket(url) = self else { return self.clone() };
-        let endpoint = url.endpoint.clone().unwrap_or_else(|| default_endpoint(&AmazonS3Builder::from_env()));
+        let endpoint = url.endpoint.clone().unwrap_or_else(|| default_endpoint(&aws_variables::builder()));
         Self::Bucket(BucketUrl { endpoint: Some(endpoint.trim_end_matches('/').to_owned()), ..url.clone() })
     }
 }

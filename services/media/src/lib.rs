@@ -14,6 +14,7 @@
 //!
 //! The store is the only state, so any process that has it can continue any upload. Only small files are held in memory as a whole.
 
+mod aws_variables;
 pub mod backup;
 mod blobs;
 mod blocks;
@@ -40,6 +41,7 @@ use std::path::PathBuf;
 use throng_wire::History;
 use tokio::sync::Semaphore;
 
+pub use aws_variables::BadVariable;
 pub use error::Error;
 pub use ledger::{Ledger, LedgerContents, LedgerKeys};
 pub use location::{BadLocation, BucketUrl, Location};
