@@ -67,6 +67,9 @@ pub const S3_SKEW_MAX: Duration = Duration::from_secs(60);
 /// How often a request to S3 is repeated. Clients repeat theirs too.
 pub const S3_RETRIES: usize = 3;
 
+/// Pause after a write that has met another one to the same name. R2 allows one a second.
+pub const S3_CONFLICT_PAUSE: Duration = Duration::from_secs(1);
+
 /// Time after which a request to S3 is no longer repeated.
 pub const S3_RETRY_TIME_MAX: Duration = Duration::from_secs(10);
 

@@ -15,7 +15,7 @@ use throng_runtime::latency::{Stage, services};
 use crate::blocks::Blocks;
 use crate::bucket::Bucket;
 use crate::folder::{Folder, is_link_refused};
-use crate::limits::{CHUNK_BYTES, S3_PART_BYTES, SNIFFED_BYTES};
+use crate::limits::{CHUNK_BYTES, S3_CONFLICT_PAUSE, S3_PART_BYTES, S3_RETRIES, SNIFFED_BYTES};
 use crate::{Error, Location};
 
 #[derive(Debug)]
@@ -91,12 +91,25 @@ impl Store {
 
     /// Writes a small object unless there is one, and returns whether it has.
     pub(crate) async fn create(&self, path: &Path, bytes: Bytes) -> Result<bool, Error> {
+        // S3 also refuses a write while another one is in progress, which may then fail.
+        for _ in 0..=S3_RETRIES {
+            if self.try_to_create(path, bytes.clone()).await? {
+                return Ok(true);
+            }
+            if self.find(path.clone()).await?.is_some() {
+                return Ok(false);
+            }
+            tokio::time::sleep(S3_CONFLICT_PAUSE).await;
+        }
+        Err(Error::Store(
+            format!("the store refuses {path} again and again, because of another write to it").into(),
+        ))
+    }
+
+    async fn try_to_create(&self, path: &Path, bytes: Bytes) -> Result<bool, Error> {
         match self.objects.put_opts(path, bytes.clone().into(), PutMode::Create.into()).await {
             Ok(_) => Ok(true),
-            // S3 also refuses a write while another one is in progress, which may then fail.
-            Err(error @ object_store::Error::AlreadyExists { .. }) => {
-                self.find(path.clone()).await?.map(|_| false).ok_or_else(|| error.into())
-            }
+            Err(object_store::Error::AlreadyExists { .. }) => Ok(false),
             Err(error) => match &self.kind {
                 Kind::Folder(_, files) if is_link_refused(&error) => {
                     let draft = unique(&folder_of(path), "draft")?;

@@ -254,12 +254,17 @@ export async function bodyLimit(s3) {
   await node.kill();
 }
 
-/** R2 refuses a second write to a name within a second, and Google's store lacks the deletion of several objects. */
+/**
+ * R2 refuses a second write to a name within a second, and Google's store lacks the deletion of several objects. AWS may answer a
+ * conditional write with a conflict, and expects it again.
+ */
 export async function strictStore(s3) {
   const written = new Map();
-  const url = await proxy(s3, ({ method, url }) => {
+  const conflicts = new Set();
+  const url = await proxy(s3, ({ method, url, headers }) => {
     if (/\?delete/.test(url)) return 501;
     if (method !== "PUT") return false;
+    if (headers["if-none-match"] && conflicts.size < conflicts.add(url).size) return 409;
     if (Date.now() - (written.get(url) ?? 0) < 1_000) return 429;
     written.set(url, Date.now());
   });
