@@ -321,10 +321,7 @@ impl Provider {
         match answer {
             (StatusCode::OK, tokens) => Ok(tokens),
             (_, answer) if answer["error"] == "invalid_grant" => Err(Failure::Refused(BAD_CODE)),
-            (status, answer) => Err(unavailable(
-                url,
-                format!("it answered {status}, error {:.60}", answer["error"].to_string()),
-            )),
+            (status, answer) => Err(unavailable(url, explanation(status, &answer))),
         }
     }
 
@@ -414,6 +411,16 @@ fn require(condition: bool, otherwise: &'static str) -> Result<(), Failure> {
     if condition { Ok(()) } else { Err(Failure::Refused(otherwise)) }
 }
 
+/// Quotes an error response (RFC 6749 §5.2). As JSON, it has no control characters.
+fn explanation(status: StatusCode, answer: &Value) -> String {
+    let description = answer.get("error_description").map(|text| format!(": {:.300}", text.to_string()));
+    format!(
+        "it answered {status}, error {:.60}{}",
+        answer["error"].to_string(),
+        description.unwrap_or_default()
+    )
+}
+
 fn unavailable(url: &str, why: impl std::fmt::Display) -> Failure {
     Failure::Unavailable(format!("{url}: {why}"))
 }
@@ -476,6 +483,15 @@ mod tests {
             let fields = ["prompt", "claims"].map(|name| Some(field(name)?.1));
             assert_eq!(fields.each_ref().map(Option::as_deref), expected, "{url}");
         }
+    }
+
+    #[test]
+    fn the_operator_reads_why_the_provider_has_refused() {
+        let answer = json!({"error": "invalid_client", "error_description": "The secret\nhas expired"});
+        assert_eq!(
+            explanation(StatusCode::UNAUTHORIZED, &answer),
+            r#"it answered 401 Unauthorized, error "invalid_client": "The secret\nhas expired""#
+        );
     }
 
     #[test]
