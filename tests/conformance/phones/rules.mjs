@@ -60,7 +60,11 @@ export async function offline(providers, node, author) {
 
 export async function stuckConnection(providers, node, author) {
   const phone = await node.device("bob", "ios");
-  providers.interfere = ({ session }) => session === providers.sessions[0] && [429, { reason: "TooManyProviderTokenUpdates" }];
+  const answers = [
+    [429, { reason: "TooManyProviderTokenUpdates" }],
+    [403, { reason: "ExpiredProviderToken" }],
+  ];
+  providers.interfere = ({ session }) => answers[providers.sessions.indexOf(session)];
   await arrives(providers, await author.writeTo(phone), phone);
-  assert.notEqual(providers.of(phone)[0].session, providers.sessions[0]);
+  assert(providers.sessions.indexOf(providers.of(phone)[0].session) >= answers.length);
 }

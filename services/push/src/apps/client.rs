@@ -22,6 +22,8 @@ use crate::answer::{ANSWER_BYTES_MAX, LastLogged, REQUEST_TIME_MAX};
 /// While requests wait, a connection gets a PING after this much silence, and is closed after as much again.
 const SILENCE_MAX: Duration = Duration::from_secs(5);
 
+const STICKY_REASONS: [&str; 2] = ["TooManyProviderTokenUpdates", "ExpiredProviderToken"];
+
 /// Age from which a connection that refuses requests is replaced. Apple blocks servers that connect again and again.
 const CONNECTION_AGE_MIN: Duration = Duration::from_secs(5);
 
@@ -72,8 +74,8 @@ impl AppClient {
         match timeout(REQUEST_TIME_MAX, exchange(Requests::clone(&connection), request)).await {
             Ok(answer) => {
                 let answer = answer?;
-                // APNs can keep giving this answer on a connection, however old the token is.
-                if answer.body()["reason"] == "TooManyProviderTokenUpdates" {
+                // APNs can keep giving these answers on a connection, whatever the token is.
+                if STICKY_REASONS.iter().any(|reason| answer.body()["reason"] == *reason) {
                     self.connection.discard(&connection, CONNECTION_AGE_MIN).await;
                 }
                 Ok(self.app.judge(&answer, &token).await)
