@@ -114,7 +114,7 @@ export class Throng {
   }
 
   serviceToken(): string {
-    return this.#issue("--service", "shop", "--tenant", "0");
+    return this.#issue("--service", "shop");
   }
 
   /**
