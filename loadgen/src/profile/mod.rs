@@ -8,9 +8,11 @@
 mod layout;
 mod mix;
 mod options;
+mod phones;
 mod rules;
 mod workload;
 
+use std::collections::BTreeMap;
 use std::fs::File;
 use std::io;
 
@@ -25,6 +27,7 @@ use crate::toml_file;
 pub(crate) use layout::Layout;
 pub(crate) use mix::Mix;
 pub(crate) use options::Options;
+pub(crate) use phones::Churn;
 pub(crate) use rules::value;
 pub(crate) use workload::Workload;
 
@@ -64,6 +67,11 @@ pub(crate) struct Profile {
     pub(crate) activity: Activity,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) past: Option<Past>,
+    /// Weights of the transports, by name. Without any, the targets decide.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) transports: BTreeMap<String, u16>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) churn: Option<Churn>,
 }
 
 /// What users do besides messages and history reads.
