@@ -49,6 +49,9 @@ pub(super) struct Claim {
     pub(super) duration_seconds: f64,
     pub(super) warmup_seconds: f64,
     pub(super) seed: u32,
+    /// Why the measurement is unfit to plan with. Each reason is a clause, such as "the server is a quick build".
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) unfit: Vec<String>,
 }
 
 /// How the claim was found.

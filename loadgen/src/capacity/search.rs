@@ -148,6 +148,7 @@ fn measure(
             duration_seconds: args.duration.as_secs_f64(),
             warmup_seconds: args.warmup.as_secs_f64(),
             seed: args.seed,
+            unfit: Vec::new(),
         },
         search: Search {
             knee_per_second: knee,
