@@ -1,5 +1,21 @@
 //! Limits of the protocol, with their arithmetic.
 
+use core::time::Duration;
+
+/// The default heartbeat interval of a gateway with few sessions.
+pub const HEARTBEAT_MIN: Duration = Duration::from_secs(5);
+
+/// That of a gateway with many. NATs forget a UDP flow after 30 s, and most proxies an idle connection after 60 s.
+pub const HEARTBEAT_GROWN_MAX: Duration = Duration::from_secs(25);
+
+/// The sessions for which the interval grows by a second. Until it is at its longest, they send about this many heartbeats a second.
+pub const SESSIONS_PER_HEARTBEAT_SECOND: u64 = 2_000;
+
+/// Returns the default interval for a session that begins on a gateway with this many.
+pub fn heartbeat_for(sessions: u64) -> Duration {
+    Duration::from_secs(sessions / SESSIONS_PER_HEARTBEAT_SECOND).clamp(HEARTBEAT_MIN, HEARTBEAT_GROWN_MAX)
+}
+
 /// Largest message body by default, announced in WELCOME.
 pub const BODY_MAX_DEFAULT: usize = 64 * 1024;
 
@@ -241,11 +257,11 @@ pub const PEER_NODES_MAX: usize = 1024;
 pub const GATEWAYS_MAX: usize = 1024;
 
 /// Interval at which a gateway reports to every node, and asks one of them for the list.
-pub const GATEWAY_REPORT_EVERY: core::time::Duration = core::time::Duration::from_millis(500);
+pub const GATEWAY_REPORT_EVERY: Duration = Duration::from_millis(500);
 
 /// How long a node lists a gateway after its last report. A gateway that receives nothing keeps reporting for 1 s, and
 /// others drop it after two lists without it, so it gets no more clients after 1 + 2 + 2 × 0.5 = 4 s.
-pub const GATEWAY_LEASE: core::time::Duration = core::time::Duration::from_secs(2);
+pub const GATEWAY_LEASE: Duration = Duration::from_secs(2);
 
 /// The most sessions that a gateway can report, and its highest mark. They would take 400 GB in the kernel alone.
 pub const GATEWAY_MARK_MAX: u64 = 100_000_000;

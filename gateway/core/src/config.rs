@@ -3,15 +3,17 @@
 use core::time::Duration;
 
 use throng_wire::allowance::Allowances;
-use throng_wire::limits::{BODY_MAX_CAP, BODY_MAX_DEFAULT, BODY_MAX_FLOOR, FRAME_OVERHEAD_MAX};
+use throng_wire::limits::{
+    BODY_MAX_CAP, BODY_MAX_DEFAULT, BODY_MAX_FLOOR, FRAME_OVERHEAD_MAX, HEARTBEAT_MIN,
+};
 use throng_wire::{Epoch, NodeId, SLOTS, Tenant};
 
-use crate::Proxies;
 use crate::limits::{
-    ANSWER_BYTES_DEFAULT, GREETING_MIN, HEARTBEAT_DEFAULT, ORIGINS_MAX, PARTIAL_TOTAL_DEFAULT,
-    PHASE_TIMEOUT_DEFAULT, PROXIES_MAX, QUEUE_AGE_DEFAULT, QUEUE_BYTES_DEFAULT, QUEUED_TOTAL_DEFAULT,
-    SESSIONS_MAX_DEFAULT, STRANGERS_PARTIAL_TOTAL_DEFAULT,
+    ANSWER_BYTES_DEFAULT, GREETING_MIN, ORIGINS_MAX, PARTIAL_TOTAL_DEFAULT, PHASE_TIMEOUT_DEFAULT,
+    PROXIES_MAX, QUEUE_AGE_DEFAULT, QUEUE_BYTES_DEFAULT, QUEUED_TOTAL_DEFAULT, SESSIONS_MAX_DEFAULT,
+    STRANGERS_PARTIAL_TOTAL_DEFAULT,
 };
+use crate::{Heartbeat, Proxies};
 
 /// Configuration of one gateway loop. `GatewayConfig::default()` is the open profile, for loopback and benchmarks;
 /// [`GatewayConfig::strict`] is for public listeners.
@@ -28,9 +30,8 @@ pub struct GatewayConfig {
     pub epoch: Epoch,
     /// Largest body of a send, in bytes. The frame limit is 4 KiB above it.
     pub body_max: usize,
-    /// Interval at which a client must send something. After two silent intervals it is asked for a sign of life, and
-    /// closed if none arrives within a third.
-    pub heartbeat: Duration,
+    /// Interval at which a client must send something.
+    pub heartbeat: Heartbeat,
     /// Time from connect to the end of the HTTP upgrade, or on QUIC until the stream opens.
     pub upgrade_timeout: Duration,
     /// Time from the end of the upgrade to a verified token.
@@ -127,7 +128,7 @@ impl Default for GatewayConfig {
             home: None,
             epoch: Epoch(1),
             body_max: BODY_MAX_DEFAULT,
-            heartbeat: HEARTBEAT_DEFAULT,
+            heartbeat: Heartbeat::Fixed(HEARTBEAT_MIN),
             upgrade_timeout: PHASE_TIMEOUT_DEFAULT,
             auth_timeout: PHASE_TIMEOUT_DEFAULT,
             queue_bytes: QUEUE_BYTES_DEFAULT,
@@ -192,8 +193,8 @@ impl GatewayConfig {
         let rules = [
             (self.shards >= 1 && self.shards <= SLOTS, "shards must be 1 to 65,536"),
             ((BODY_MAX_FLOOR..=BODY_MAX_CAP).contains(&self.body_max), "body_max must be 16 KiB to 1 MiB"),
-            (self.heartbeat >= Duration::from_millis(100), "heartbeat must be at least 100 ms"),
-            (self.heartbeat <= Duration::from_secs(3_600), "heartbeat must be at most an hour"),
+            (self.heartbeat.shortest() >= Duration::from_millis(100), "heartbeat must be at least 100 ms"),
+            (self.heartbeat.shortest() <= Duration::from_secs(3_600), "heartbeat must be at most an hour"),
             (
                 self.sessions_max >= 1 && self.sessions_max < u32::MAX,
                 "sessions_max must be 1 to 4,294,967,294",

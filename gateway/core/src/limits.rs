@@ -53,7 +53,7 @@ pub const OWED_HINTS_MAX: usize = 16;
 pub const OWED_CHANNELS_MAX: usize = 2 * SUBSCRIPTIONS_PER_SESSION;
 
 /// Maximum number of unanswered requests per session.
-pub const PENDING_PER_SESSION: u16 = 64;
+pub const PENDING_PER_SESSION: u8 = 64;
 
 /// Maximum number of unanswered requests per loop: one second's worth at 65,536 requests per second. Each takes
 /// about 200 bytes plus a body of at most 64 KiB by default.
@@ -193,9 +193,6 @@ pub const OVERDUE_PACE: Duration = Duration::from_millis(2);
 
 /// Minimum number of sessions closed in such a step: about 300 µs of system calls.
 pub const OVERDUE_MIN: usize = 8;
-
-/// Heartbeat interval sent in WELCOME.
-pub const HEARTBEAT_DEFAULT: Duration = Duration::from_secs(5);
 
 /// Maximum number of nodes that a gateway keeps links to.
 pub const NODES_MAX: usize = 1_024;

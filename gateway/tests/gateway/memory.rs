@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use bytes::BytesMut;
 use throng_gateway::tls::ALPN_TCP;
-use throng_gateway_core::GatewayConfig;
+use throng_gateway_core::{GatewayConfig, Heartbeat};
 use throng_runtime::{raise_nofile_limit, resident_bytes};
 use throng_wire::Frame;
 use throng_wire::frame::{Auth, Hello};
@@ -28,7 +28,7 @@ const TLS_EXTRA_BYTES_MAX: usize = 200;
 
 /// Returns a configuration with a long heartbeat interval, because these clients never send anything.
 fn patient() -> GatewayConfig {
-    GatewayConfig { heartbeat: Duration::from_secs(600), ..machine() }
+    GatewayConfig { heartbeat: Heartbeat::Fixed(Duration::from_secs(600)), ..machine() }
 }
 
 /// Sends the upgrade, HELLO and AUTH on any stream and waits for WELCOME. The client keeps only the stream.

@@ -10,7 +10,7 @@ use serde::Deserialize;
 use throng_api::limits::{IDLE_DEFAULT, IDLE_MAX};
 use throng_api::{CallOptions, IntegrationOptions};
 use throng_gateway_core::limits::PHASE_TIMEOUT_DEFAULT;
-use throng_gateway_core::{GatewayConfig, Proxies};
+use throng_gateway_core::{GatewayConfig, Heartbeat, Proxies};
 use throng_observability::settings::{LatencySettings, TraceSettings};
 use throng_router_core::GroupLimits;
 use throng_router_core::limits::{COMMIT_DELAY, META_NAME_MAX, PRESENCE_GRACE};
@@ -262,8 +262,8 @@ pub(crate) struct Config {
     pub(crate) body_max: usize,
     /// Maximum number of sessions per gateway loop.
     pub(crate) sessions_max: u32,
-    /// Heartbeat interval, milliseconds.
-    pub(crate) heartbeat_ms: u32,
+    /// Heartbeat interval, milliseconds. `None` lets it grow with the sessions.
+    heartbeat_ms: Option<u32>,
     /// Time limit from connect to the WebSocket or QUIC stream, and again from there to the token, milliseconds.
     pub(crate) handshake_ms: u32,
     /// How long a user stays online after a lost connection; `None` if presence is switched off.
@@ -364,7 +364,7 @@ impl Config {
             replace_after: replace_after(file.cluster.replace_after.as_deref())?,
             body_max: file.limits.body_max.unwrap_or(limits::BODY_MAX_DEFAULT),
             sessions_max: file.limits.sessions_max.unwrap_or(1_000_000),
-            heartbeat_ms: file.limits.heartbeat_ms.unwrap_or(5_000),
+            heartbeat_ms: file.limits.heartbeat_ms,
             handshake_ms: file.limits.handshake_ms.unwrap_or(PHASE_TIMEOUT_DEFAULT.as_millis() as u32),
             presence_grace: file.limits.presence_grace(),
             http_idle: file.limits.http_idle_ms.map_or(IDLE_DEFAULT, |ms| Duration::from_millis(ms.into())),
@@ -416,9 +416,16 @@ impl Config {
         self.check()?;
         self.check_domain()?;
         let limits = self.clients.of_loop(self.sessions_max, self.loops.min(self.quic_loops) as u32);
-        let heartbeat = Duration::from_millis(self.heartbeat_ms.into());
+        let heartbeat = self.heartbeat(self.loops);
         let limits = GatewayConfig { body_max: self.body_max, heartbeat, ..limits };
         limits.check().map(|()| self).map_err(|sentence| Failure::Config(format!("limits: {sentence}")))
+    }
+
+    /// Returns the heartbeat of each of this many loops of one kind.
+    pub(crate) fn heartbeat(&self, loops: usize) -> Heartbeat {
+        let presence_grace = self.presence_grace.unwrap_or_default();
+        let growing = Heartbeat::Growing { loops: loops as u32, presence_grace };
+        self.heartbeat_ms.map_or(growing, |ms| Heartbeat::Fixed(Duration::from_millis(ms.into())))
     }
 
     fn check_domain(&self) -> Result<(), Failure> {
@@ -490,7 +497,7 @@ impl Config {
         if self.background_bytes_per_second.is_some_and(|bytes| bytes < BACKGROUND_BYTES_MIN) {
             return refuse("limits.background_mb_per_second must be 0 or at least 4".into());
         }
-        if self.heartbeat_ms < 100 {
+        if self.heartbeat_ms.is_some_and(|ms| ms < 100) {
             return refuse("limits.heartbeat_ms must be at least 100".into());
         }
         if !(100..=600_000).contains(&self.handshake_ms) {

@@ -408,7 +408,7 @@ pub const READERS_TRIES: u32 = 6;
 pub const READERS_WAITING_MAX: usize = 1 << 16;
 
 /// How long a user stays online after a lost connection. Gateways notice silence after 15 s, so that watchers see the
-/// user offline within 30 s.
+/// user offline within 30 s. A gateway that notices it later asks for no grace.
 pub const PRESENCE_GRACE: core::time::Duration = core::time::Duration::from_secs(15);
 
 /// Interval between two batches of presence changes.

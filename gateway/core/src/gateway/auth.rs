@@ -114,6 +114,7 @@ impl Gateway {
     /// Welcomes a session that its shard has registered, unless that was a renewal. Returns whether it did.
     pub(crate) fn open(&mut self, now: Instant, key: Key) -> bool {
         let stamp = self.stamp(now);
+        let heartbeat = self.config.heartbeat.interval(self.sessions.len());
         let Some(session) = self.sessions.get_mut(key) else { return false };
         let Step::Go(phase) = react(session.phase, Input::Registered) else { return false };
         let Verified { expiry, ticket, .. } = self.registering.remove(&key).expect("kept during the phase");
@@ -122,16 +123,24 @@ impl Gateway {
             return false;
         }
         session.phase = phase;
+        session.has_grown_heartbeat = heartbeat > self.config.heartbeat.shortest();
         session.hear(stamp, self.config.rate); // SPEC W-HB-2: the client had to be silent since AUTH
         let user = session.user;
         let device = session.device;
         self.set_expiry(now, key, expiry);
         self.counters.authenticated += 1;
-        self.welcome(now, key, (user, device), &ticket);
+        self.welcome(now, key, (user, device), heartbeat, &ticket);
         true
     }
 
-    fn welcome(&mut self, now: Instant, key: Key, (user, device): (UserId, DeviceId), ticket: &[u8]) {
+    fn welcome(
+        &mut self,
+        now: Instant,
+        key: Key,
+        (user, device): (UserId, DeviceId),
+        heartbeat: Duration,
+        ticket: &[u8],
+    ) {
         let server = self.config.server.clone();
         let welcome = Welcome {
             version: VERSION,
@@ -139,11 +148,11 @@ impl Gateway {
             server: &server,
             user,
             device,
-            heartbeat_ms: self.config.heartbeat.as_millis() as u32,
+            heartbeat_ms: heartbeat.as_millis() as u32,
             body_max: self.config.body_max as u32,
             frame_max: self.config.frame_max() as u32,
             inflight_max: INFLIGHT_PER_CHANNEL_MAX as u16,
-            requests_max: PENDING_PER_SESSION,
+            requests_max: PENDING_PER_SESSION.into(),
             subscriptions_max: SUBSCRIPTIONS_PER_SESSION as u32,
             rate: self.config.rate.map_or(0, |rate| rate.per_second),
             burst: self.config.rate.map_or(0, |rate| rate.burst),

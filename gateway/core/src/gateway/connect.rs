@@ -216,7 +216,7 @@ impl Gateway {
         }
     }
 
-    /// Notes that the user has ended the session, by CLOSE or a logout (SPEC W-PRES-3).
+    /// Notes that the end of the session has no grace period, as after CLOSE or a logout (SPEC W-PRES-3).
     pub(crate) fn note_left(&mut self, key: Key) {
         if let Some(session) = self.sessions.get_mut(key) {
             session.raise(FLAG_LEFT);

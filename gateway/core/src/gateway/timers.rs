@@ -124,7 +124,7 @@ impl Gateway {
         if session.has(FLAG_ASKED) {
             return session.armed;
         }
-        session.last_heard().after(2 * self.config.heartbeat).after(TICK)
+        session.last_heard().after(self.config.heartbeat.ping_after(session.has_grown_heartbeat)).after(TICK)
     }
 
     fn session_due(&mut self, now: Instant, key: Key, now_stamp: Stamp) {
@@ -139,7 +139,11 @@ impl Gateway {
             false if session.has(FLAG_ASKED) => Input::NoAnswer,
             false => Input::Silence,
         };
-        match react(session.phase, input) {
+        let phase = session.phase;
+        if input == Input::NoAnswer && session.has_grown_heartbeat && self.config.heartbeat.outlasts_grace() {
+            self.note_left(key);
+        }
+        match react(phase, input) {
             Step::Close(code) => self.close(now, key, code),
             Step::Cut => self.outputs.push_back(Output::Abort { session: key }),
             Step::Stay if self.attached.contains_key(&key) => self.keep_attached(now, key),
@@ -149,10 +153,10 @@ impl Gateway {
     }
 
     /// Sends a ping to a silent client. Browsers run the timers of a hidden page at most once a minute, but they answer
-    /// a WebSocket ping without running any script. The answer is due one heartbeat interval from now, not from the
+    /// a WebSocket ping without running any script. The time for the answer counts from now, not from the
     /// last bytes received: if this loop was suspended for a while, the clients' PINGs are still in the sockets.
     fn ask_for_life(&mut self, now: Instant, key: Key) {
-        let answer_due = self.clock.deadline(now, self.config.heartbeat);
+        let answer_due = self.clock.deadline(now, self.config.heartbeat.shortest());
         self.warn_of_expiry(now, key, answer_due);
         let Some(expiry) = self.sessions.get(key).map(|session| self.phase_deadline(session)) else { return };
         let Some(session) = self.sessions.get_mut(key).filter(|session| session.is_open()) else { return };

@@ -68,6 +68,8 @@ pub(crate) struct Session {
     pub(crate) registration: Registration,
     pub(crate) phase: Phase,
     pub(crate) transport: Transport,
+    /// Whether WELCOME has named a longer heartbeat interval than that of an empty gateway.
+    pub(crate) has_grown_heartbeat: bool,
     /// A combination of the `FLAG_` constants.
     flags: u8,
 }
@@ -88,7 +90,7 @@ pub(crate) const FLAG_ASKED: u8 = 16;
 pub(crate) const FLAG_FOR_HTTP: u8 = 32;
 /// The user appears offline while this session exists.
 pub(crate) const FLAG_INVISIBLE: u8 = 64;
-/// The user has ended the session, so there is no reason to wait for a reconnection.
+/// There is no reason to wait for a reconnection: the user has ended the session, or its silence has lasted that long.
 pub(crate) const FLAG_LEFT: u8 = 128;
 
 const _: () = assert!(size_of::<Session>() <= 120, "128 bytes with its generation in the slab");
@@ -120,6 +122,7 @@ impl Session {
                 Transport::Stream => Phase::Hello,
             },
             transport,
+            has_grown_heartbeat: false,
             flags: 0,
         }
     }

@@ -57,7 +57,7 @@ pub enum Input {
     Registered,
     /// The deadline of the phase has passed. In `Open` it is the token's expiry.
     Deadline,
-    /// Nothing has arrived for two heartbeat intervals.
+    /// Nothing has arrived for longer than the heartbeat interval allows.
     Silence,
     /// Nothing has arrived for another interval after the client was sent a ping.
     NoAnswer,

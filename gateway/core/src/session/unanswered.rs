@@ -7,10 +7,10 @@ use crate::limits::PENDING_PER_SESSION;
 /// A request is accepted first. Its space is reserved when it is sent to its shard, which may be later if the answer is
 /// large. Invariant: no space is reserved without an unanswered request.
 #[derive(Clone, Copy, Debug, Default)]
-#[repr(Rust, packed(2))] // 6 bytes instead of 8: a session has no room for padding
+#[repr(Rust, packed)] // 5 bytes instead of 8: a session has no room for padding
 pub(crate) struct Unanswered {
     reserved: u32,
-    count: u16,
+    count: u8,
 }
 
 impl Unanswered {

@@ -55,6 +55,7 @@ pub(crate) struct Client {
     frames: Vec<String>,
     /// The last page that has arrived.
     pub(crate) page: Option<Page>,
+    pub(crate) heartbeat_ms: u32,
 }
 
 /// The gateway with everything that it talks to.
@@ -429,6 +430,7 @@ impl Client {
             pongs: Vec::new(),
             frames: Vec::new(),
             page: None,
+            heartbeat_ms: 0,
         }
     }
 
@@ -442,8 +444,10 @@ impl Client {
         }
         while let Split::Frame { consumed, payload } = split(&self.stream, 4 << 20).expect("well formed") {
             let payload = &self.stream[payload];
-            if let Ok(Some(Frame::Answer(_, Answer::Page(page)))) = Frame::decode(payload) {
-                self.page = Some(page);
+            match Frame::decode(payload) {
+                Ok(Some(Frame::Answer(_, Answer::Page(page)))) => self.page = Some(page),
+                Ok(Some(Frame::Welcome(welcome))) => self.heartbeat_ms = welcome.heartbeat_ms,
+                _ => {}
             }
             self.frames.push(show(payload));
             self.stream.drain(..consumed);

@@ -7,6 +7,7 @@ mod drain;
 mod grace;
 mod harness;
 mod healing;
+mod heartbeats;
 mod hints;
 mod hub;
 mod json;

@@ -110,7 +110,7 @@ impl GatewayRole {
             requires_ticket: config.discovery.requires_ticket,
             max_age: config.discovery.max_age,
             body_max: config.body_max,
-            heartbeat: Duration::from_millis(config.heartbeat_ms.into()),
+            heartbeat: config.heartbeat(config.loops),
             upgrade_timeout: Duration::from_millis(config.handshake_ms.into()),
             auth_timeout: Duration::from_millis(config.handshake_ms.into()),
             ..config.clients.of_loop(config.sessions_max, config.loops as u32)
@@ -157,10 +157,12 @@ impl GatewayRole {
         let quic_loops = sockets.len();
         let server = certificate.quic_config().map_err(bad)?.with_reset_key(&secret, &name);
         let connects = config.clients.of_loop(config.sessions_max, quic_loops.max(1) as u32).connects;
+        let heartbeat = config.heartbeat(quic_loops);
         for (index, socket) in sockets.into_iter().enumerate() {
             let options = QuicOptions { socket, server: server.clone() };
             threads.push(plan.spawn((format!("quic-{index}"), id(threads.len())), |mut config| {
                 config.machine.connects = connects;
+                config.machine.heartbeat = heartbeat;
                 config.machine.has_http = http.is_some();
                 spawn_quic(config, options)
             })?);
