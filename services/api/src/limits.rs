@@ -85,6 +85,9 @@ pub const LISTING_STEPS_MAX: usize = 64;
 /// Those among them that pass all 128.
 pub const LISTING_FULL_STEPS_MAX: usize = 4;
 
+/// Channels of such a page whose details are read at the same time. Each answer has less than 1 kB.
+pub const LISTING_DETAILS_IN_FLIGHT: usize = 50;
+
 /// Incoming webhooks that a backend creates in the name of one user.
 pub const INCOMING_PER_SERVED_USER: u32 = 10_000;
 

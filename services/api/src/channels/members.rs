@@ -1,6 +1,6 @@
 //! The members of a channel.
 
-use futures_util::future::try_join_all;
+use futures_util::future::{OptionFuture, try_join_all};
 use serde::{Deserialize, Serialize};
 use throng_api_core::Bearer;
 use throng_wire::frame::{self, MemberList};
@@ -30,6 +30,9 @@ pub(crate) struct Member {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = 1_790_000_000_000_u64)]
     until: Option<u64>,
+    /// Only for a service token, with `former`: false for a former member.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    present: Option<bool>,
 }
 
 /// Members in the order of their numbers.
@@ -86,8 +89,12 @@ pub(super) async fn listed(
     let channel = id(channel)?;
     let after = MemberNo(range.after);
     let limit = limit(range.limit, 100, MEMBERS_PAGE_MAX)?;
-    let frame::MembersPage { more, members, .. } =
-        caller.ask(frame::Members { channel, after, limit, list }).await?;
+    let ask = |list| caller.ask(frame::Members { channel, after, limit, list });
+    let page = ask(list);
+    // The present members are among all members, so their page reaches at least as far.
+    let present = (list == MemberList::All && caller.bearer.is_service).then(|| ask(MemberList::Present));
+    let frame::MembersPage { more, members, .. } = page.await?;
+    let present = OptionFuture::from(present).await.transpose()?;
     let ids = Vec::from_iter(members.iter().map(|member| member.user));
     let users = if range.profiles { Some(caller.app.profiles_for(caller.bearer, &ids).await?) } else { None };
     let members = members.into_iter().map(|member| Member {
@@ -95,6 +102,7 @@ pub(super) async fn listed(
         user: member.user.to_string(),
         role: member.role.into(),
         until: Some(member.until.0).filter(|until| *until > 0),
+        present: present.as_ref().map(|page| page.members.iter().any(|it| it.member == member.member)),
     });
     Ok(Json(Members { members: members.collect(), more, users }))
 }

@@ -161,9 +161,13 @@ pub(crate) async fn show_channel(
     caller: Caller,
     Path(channel): Path<String>,
 ) -> Result<Json<Details>, Problem> {
-    let channel = id(&channel)?;
+    describe(&caller, id(&channel)?).await.map(Json)
+}
+
+/// Asks the shard of a channel for its details.
+pub(crate) async fn describe(caller: &Caller, channel: ChannelId) -> Result<Details, Problem> {
     let found = caller.ask(frame::Describe { channel }).await?;
-    Ok(Json(Details {
+    Ok(Details {
         id: channel.to_string(),
         class: found.class.into(),
         head: found.head.0,
@@ -171,7 +175,7 @@ pub(crate) async fn show_channel(
         role: found.role.into(),
         muted_until: Some(found.until.0).filter(|until| *until > 0),
         settings: found.values().into(),
-    }))
+    })
 }
 
 /// Change the settings of a channel

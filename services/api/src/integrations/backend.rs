@@ -5,16 +5,21 @@ use std::sync::Arc;
 use axum::Extension;
 use axum::extract::State;
 use axum::http::StatusCode;
+use futures_util::future::try_join_all;
 use serde::{Deserialize, Serialize};
 use throng_api_core::Bearer;
 use throng_api_core::limits::ACCESS_TOKEN_TIME;
-use throng_wire::{Code, Tenant, UserId};
+use throng_wire::{ChannelId, Code, Tenant, UserId};
 use utoipa::ToSchema;
 
 use crate::app::App;
+use crate::app::caller::Caller;
 use crate::app::extract::{Backend, Json, Path, Query, id, time};
 use crate::app::scan::Scan;
-use crate::limits::{LISTED_CHANNELS, LISTING_FULL_STEPS_MAX, LISTING_STEPS_MAX, SUBJECT_BYTES_MAX};
+use crate::channels::settings::{Details, describe};
+use crate::limits::{
+    LISTED_CHANNELS, LISTING_DETAILS_IN_FLIGHT, LISTING_FULL_STEPS_MAX, LISTING_STEPS_MAX, SUBJECT_BYTES_MAX,
+};
 use crate::problem::Problem;
 
 /// A device of one of your users.
@@ -136,6 +141,9 @@ impl App {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct ChannelIds {
     channels: Vec<String>,
+    /// With `details`: the same channels with their heads and settings.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    details: Option<Vec<Details>>,
     /// The `cursor` of the next page. Missing on the last one.
     #[serde(skip_serializing_if = "Option::is_none")]
     next: Option<String>,
@@ -151,6 +159,9 @@ pub(crate) struct ChannelIds {
 pub(crate) struct Position {
     /// `next` of the previous page.
     cursor: Option<String>,
+    /// Whether the answer also has what `GET /v1/channels/{channel}` returns for each channel.
+    #[serde(default)]
+    details: bool,
 }
 
 /// List all channels of your tenant
@@ -162,8 +173,8 @@ pub(crate) struct Position {
 ), params(Position))]
 pub(crate) async fn list_tenant_channels(
     State(app): State<Arc<App>>,
-    Backend(Bearer { tenant, .. }): Backend,
-    Query(Position { cursor }): Query<Position>,
+    Backend(service @ Bearer { tenant, .. }): Backend,
+    Query(Position { cursor, details }): Query<Position>,
 ) -> Result<Json<ChannelIds>, Problem> {
     let open = |cursor: String| Scan::parse(str::from_utf8(&app.integrations.cursors.open(&cursor)?).ok()?);
     let malformed = || Problem::not_a_cursor(Code::PROTOCOL);
@@ -178,15 +189,28 @@ pub(crate) async fn list_tenant_channels(
             break;
         };
         let (found, next) = position.step(&app, tenant).await?;
-        channels.extend(found.iter().map(ToString::to_string));
+        channels.extend(found);
         full_steps += usize::from(next.is_some_and(Scan::is_within_shard));
         scan = next;
     }
     let next = scan.map(|position| app.integrations.cursors.seal(position.to_string().into())).transpose();
+    let caller = Caller { app, bearer: Bearer { user: UserId::SERVICE, ..service } };
+    let details = if details { Some(describe_all(&caller, &channels).await?) } else { None };
     Ok(Json(ChannelIds {
-        channels,
+        channels: channels.iter().map(ToString::to_string).collect(),
+        details,
         next: next.map_err(|error| Problem::internal(&error))?,
         tenant: tenant.0,
         epoch: epoch.0,
     }))
+}
+
+async fn describe_all(caller: &Caller, channels: &[ChannelId]) -> Result<Vec<Details>, Problem> {
+    caller.charge(channels.len());
+    let mut details = Vec::with_capacity(channels.len());
+    for some in channels.chunks(LISTING_DETAILS_IN_FLIGHT) {
+        let asked = Vec::from_iter(some.iter().map(|channel| describe(caller, *channel)));
+        details.extend(try_join_all(asked).await?);
+    }
+    Ok(details)
 }
