@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::{id_of, minted, text};
 use crate::channels::Person;
 use crate::path;
-use crate::rig::{self, contents, throng};
+use crate::rig::{self, contents, throng, wait};
 use crate::search::start;
 
 #[test]
@@ -84,4 +84,52 @@ fn an_export_is_incomplete_until_its_lost_files_are_back_or_accepted() {
         [1, 1],
         "{written}"
     );
+}
+
+#[test]
+fn a_chat_takes_two_requests_and_an_export_continues_with_files_that_lack_their_names() {
+    const CHATS: usize = 40;
+    let dir = tempfile::tempdir().expect("a directory");
+    let [data, out] = ["data", "out"].map(|it| dir.path().join(it));
+    let (node, mut alice) = start(dir.path(), "");
+    let bob = Person::log_in(&node, "bob");
+    let groups = [(); CHATS].map(|()| alice.open_group());
+    let group = &groups[0];
+    alice.must("PATCH", group, json!({ "name": "Harbour" }));
+    for method in ["PUT", "DELETE"] {
+        alice.must(method, &format!("{group}/members/{}", bob.id), Value::Null);
+    }
+    let export = || throng(&["export", path(&out), "--data-dir", path(&data), "--server", &node.websocket()]);
+    let said = export();
+    assert_eq!(said.code, Some(0), "{}", said.stderr);
+
+    let lines = |name: &str| {
+        let written = fs::read_to_string(out.join(name)).expect("there");
+        Vec::from_iter(written.lines().map(|line| serde_json::from_str::<Value>(line).expect("JSON")))
+    };
+    let listed = lines("channels.jsonl");
+    for group in &groups {
+        let it = alice.get(group);
+        let line = json!({ "id": it["id"], "class": "open", "head": it["head"], "settings": it["settings"] });
+        assert!(listed.contains(&line), "{line}");
+    }
+    let members = lines(&format!("channels/{}/members.jsonl", id_of(group)));
+    let members = Vec::from_iter(members.iter().map(|it| [&it["user"], &it["name"], &it["present"]]));
+    assert_eq!(json!(members), json!([[alice.id, "alice", true], [bob.id, "bob", false]]));
+
+    minted(&node.websocket(), &data, &["--service=later", "--tenant=0"]).get("/v1/users?ids=");
+    let log = wait("the request after the export is in the log", || {
+        fs::read_to_string(data.join("audit-service.log")).ok().filter(|it| it.contains("\"later\""))
+    });
+    assert_eq!(log.matches("GET /v1/channels/").count(), 2 * listed.len(), "{log}");
+
+    // A power cut can keep any of the names that a batch has given.
+    let complete = contents(&out);
+    fs::remove_file(out.join("COMPLETE")).expect("removed");
+    for (group, name) in groups.iter().zip(["members", "events"]).chain([(&groups[1], "members")]) {
+        let file = out.join(format!("channels/{}/{name}.jsonl", id_of(group)));
+        fs::rename(&file, file.with_added_extension("part")).expect("renamed");
+    }
+    assert_eq!(export().code, Some(0));
+    assert!(contents(&out) == complete);
 }

@@ -4,40 +4,31 @@ use std::fs::{self, File};
 use std::io::{self, BufRead, BufReader};
 use std::path::Path;
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result};
 use ring::digest;
 use serde::Deserialize;
 use serde_json::Value;
-use throng_api::limits::LOOKUP_MAX;
 use throng_client::files::FileError;
 use throng_runtime::errln;
 use throng_wire::limits::PAGE_EVENTS_MAX;
 use throng_wire::{BlobId, ChannelId, Seq};
 use tokio::task::spawn_blocking;
 
+use super::batch::Batch;
 use super::lines::Lines;
+use super::list::Planned;
+use super::members;
 use super::progress::Progress;
 use super::server::Server;
-
-/// A line of `channels.jsonl`.
-#[derive(Deserialize)]
-pub(super) struct Planned {
-    pub(super) id: String,
-    pub(super) head: u64,
-}
 
 #[derive(Deserialize)]
 struct Numbered {
     seq: u64,
 }
 
-/// An answer with a list of objects.
 #[derive(Deserialize)]
-struct List {
-    #[serde(alias = "events", alias = "members", alias = "users")]
-    items: Vec<Value>,
-    #[serde(default)]
-    more: bool,
+struct Page {
+    events: Vec<Value>,
 }
 
 /// The outcome of the download of a file.
@@ -53,18 +44,19 @@ pub(super) async fn export(
     server: &mut Server,
     (dir, epoch): (&Path, u64),
     &Planned { ref id, head }: &Planned,
+    batch: &Batch,
     progress: &Progress,
 ) -> Result<()> {
     let channel: ChannelId = id.parse()?;
     let folder = dir.join(format!("channels/{channel}"));
     let [members, events] = ["members.jsonl", "events.jsonl"].map(|name| folder.join(name));
+    if !members.exists() {
+        fs::create_dir_all(&folder)?;
+        batch.add(members::write(server, channel, &members).await?).await?;
+    }
     if events.exists() {
         progress.pass(head, 0);
         return Ok(());
-    }
-    fs::create_dir_all(&folder)?;
-    if !members.exists() {
-        write_members(server, channel, &members).await?;
     }
     let (mut lines, last) = Lines::resume::<Numbered>(&events)?;
     let mut after = last.map_or(0, |event| event.seq.min(head));
@@ -74,7 +66,7 @@ pub(super) async fn export(
     while after < head {
         let path =
             format!("/v1/channels/{channel}/events?after={after}&limit={PAGE_EVENTS_MAX}&epoch={epoch}");
-        let mut events = server.get::<List>(&path).await?.items;
+        let mut events = server.get::<Page>(&path).await?.events;
         let mut last = head;
         events.retain(|event| event["seq"].as_u64() <= Some(head));
         for event in &mut events {
@@ -95,37 +87,9 @@ pub(super) async fn export(
         after = last;
     }
     if is_intact {
-        spawn_blocking(|| lines.finish()).await??;
+        batch.add(lines).await?;
     }
     Ok(())
-}
-
-/// Writes present and former members, with the names of those who have accounts.
-async fn write_members(server: &mut Server, channel: ChannelId, path: &Path) -> Result<()> {
-    let mut lines = Lines::create(path)?;
-    let mut after = 0;
-    loop {
-        let path = format!("/v1/channels/{channel}/members?after={after}&limit={LOOKUP_MAX}");
-        let List { items: mut members, more } = server.get(&format!("{path}&former=true")).await?;
-        let present = server.get::<List>(&path).await?.items;
-        let ids = Vec::from_iter(members.iter().filter_map(|member| member["user"].as_str())).join(",");
-        let profiles = server.get::<List>(&format!("/v1/users?ids={ids}")).await?.items;
-        ensure!(!more || !members.is_empty(), "the list of members does not end");
-        for member in &mut members {
-            after =
-                member["member"].as_u64().filter(|it| *it > after).context("a member has a wrong number")?;
-            member["present"] = present.iter().any(|it| it["member"] == after).into();
-            let Some(profile) = profiles.iter().find(|it| it["id"] == member["user"]) else { continue };
-            for field in ["name", "display_name", "bot"].into_iter().filter(|field| !profile[field].is_null())
-            {
-                member[field] = profile[field].clone();
-            }
-        }
-        lines.append(&members)?;
-        if !more {
-            return Ok(spawn_blocking(|| lines.finish()).await??);
-        }
-    }
 }
 
 /// Downloads a file, and adds its path and hash to its description. Its sender has chosen its name, so that is not used.
@@ -144,7 +108,7 @@ async fn download(
             Err(FileError::NoSuchFile | FileError::Refused { status: 404, .. }) => {
                 file["missing"] = true.into();
                 let again = format!("/v1/channels/{channel}/events?after={}&limit=1", seq.0 - 1);
-                let events = server.get::<List>(&again).await?.items;
+                let events = server.get::<Page>(&again).await?.events;
                 let mut files = events.iter().filter_map(|event| event["files"].as_array()).flatten();
                 if !files.any(|named| named["id"] == file["id"]) {
                     return Ok(Download::Deleted);

@@ -14,13 +14,12 @@ pub(super) struct Lines {
 
 impl Lines {
     pub(super) fn create(path: &Path) -> io::Result<Self> {
-        Ok(Self { file: File::create(path.with_added_extension("part"))?, path: path.to_owned() })
+        Ok(Self { file: File::create(part_of(path))?, path: path.to_owned() })
     }
 
     /// Continues before the first line that a crash has torn. Also returns the last line that stays.
     pub(super) fn resume<T: DeserializeOwned>(path: &Path) -> io::Result<(Self, Option<T>)> {
-        let file =
-            File::options().read(true).append(true).create(true).open(path.with_added_extension("part"))?;
+        let file = File::options().read(true).append(true).create(true).open(part_of(path))?;
         let mut reader = BufReader::new(&file);
         let mut line = Vec::new();
         let mut length = 0;
@@ -33,7 +32,10 @@ impl Lines {
             last = Some(value);
             line.clear();
         }
-        file.set_len(length)?;
+        // ext4 writes a file out when it is closed after a truncation, which would defeat the batches.
+        if !line.is_empty() {
+            file.set_len(length)?;
+        }
         Ok((Self { file, path: path.to_owned() }, last))
     }
 
@@ -46,8 +48,27 @@ impl Lines {
         self.file.write_all(&bytes)
     }
 
+    /// Syncs the file, and gives it its name.
     pub(super) fn finish(self) -> io::Result<()> {
         self.file.sync_data()?;
-        fs::rename(self.path.with_added_extension("part"), &self.path)
+        self.close().rename()
     }
+
+    pub(super) fn close(self) -> Written {
+        Written(self.path)
+    }
+}
+
+/// A complete file that still has its temporary name.
+pub(super) struct Written(PathBuf);
+
+impl Written {
+    /// Gives the file its name. Its contents must be on disk, because a later run trusts the name.
+    pub(super) fn rename(self) -> io::Result<()> {
+        fs::rename(part_of(&self.0), &self.0)
+    }
+}
+
+fn part_of(path: &Path) -> PathBuf {
+    path.with_added_extension("part")
 }

@@ -1,27 +1,29 @@
 //! `throng export`: channels as JSON Lines with their files (docs/use/export.md). It uses only the HTTP API.
 //!
-//! The files themselves are the state: each is written as `NAME.part`, and renamed when it is complete.
+//! The files themselves are the state: each is written as `NAME.part`, and renamed when it is complete and on disk.
 
+mod batch;
 mod channel;
 mod lines;
+mod list;
+mod members;
 mod progress;
 mod server;
 
 use std::cell::RefCell;
 use std::fs::{self, File};
-use std::io::BufReader;
 use std::path::Path;
-use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, ensure};
 use futures_util::future::try_join_all;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
+use throng_api::limits::REQUESTS_PER_CLIENT;
 use throng_client::ClientOptions;
 use throng_runtime::{outln, unix_millis};
 use throng_wire::Tenant;
 
-use self::channel::Planned;
+use self::batch::Batch;
 use self::lines::Lines;
 use self::progress::Progress;
 use self::server::Server;
@@ -30,14 +32,11 @@ use super::token::minter;
 use crate::cli::ExportArgs;
 use crate::error::Failure;
 
-/// Channels that are exported at the same time.
-const WORKERS: usize = 8;
+/// Channels that are exported at the same time. This leaves half of the requests of its address to other programs.
+const WORKERS: usize = REQUESTS_PER_CLIENT / 2;
 
 /// Life of the token that the command issues for itself, in seconds.
 const TOKEN_TTL_S: u64 = 7 * 86_400;
-
-/// The list of a tenant lacks the channels of the last second.
-const LIST_DELAY: Duration = Duration::from_secs(2);
 
 /// `export.json`. An export continues only if this is the same.
 #[derive(PartialEq, Serialize, Deserialize)]
@@ -48,10 +47,9 @@ struct Manifest {
     epoch: u64,
 }
 
+/// The tenant of the token, and the history that the server has.
 #[derive(Deserialize)]
-struct Page {
-    channels: Vec<String>,
-    next: Option<String>,
+struct Source {
     tenant: u32,
     epoch: u64,
 }
@@ -78,7 +76,7 @@ pub(crate) fn run(args: &ExportArgs) -> Result<(), Failure> {
 async fn export(args: &ExportArgs, options: &ClientOptions) -> Result<()> {
     let dir = &args.dir;
     let mut server = Server::new(options)?;
-    let Page { tenant, epoch, .. } = server
+    let Source { tenant, epoch } = server
         .get_once("/v1/service/channels")
         .await
         .with_context(|| format!("the client port {}{}", args.server, tls_advice(None, &args.server)))?;
@@ -87,7 +85,8 @@ async fn export(args: &ExportArgs, options: &ClientOptions) -> Result<()> {
         found.with_context(|| format!("cannot read the channel in tenant {tenant}"))?;
     }
     let manifest = Manifest { format: 1, tenant, channel: args.channel.map(|id| id.to_string()), epoch };
-    let _lock = claim(dir, &manifest)?;
+    let lock = claim(dir, &manifest)?;
+    let batch = Batch::new(lock.try_clone()?);
     let list = dir.join("channels.jsonl");
     let progress = Progress::new(args.accept_lost_files);
     ensure!(
@@ -95,31 +94,30 @@ async fn export(args: &ExportArgs, options: &ClientOptions) -> Result<()> {
         "it has a complete export already; use a new directory for later messages"
     );
     if !list.exists() {
-        write_list(&mut server, &list, manifest.channel, &progress).await?;
+        list::write(&mut server, &list, manifest.channel, &progress).await?;
     }
-    let planned = || {
-        anyhow::Ok(
-            serde_json::Deserializer::from_reader(BufReader::new(File::open(&list)?)).into_iter::<Planned>(),
-        )
-    };
-    planned()?.try_for_each(|channel| channel.map(|channel| progress.plan(channel.head)))?;
-    let channels = RefCell::new(planned()?);
+    list::read(&list)?.try_for_each(|channel| channel.map(|channel| progress.plan(channel.head)))?;
+    let channels = RefCell::new(list::read(&list)?);
     let next = || channels.borrow_mut().next();
     let work = async |_| {
         let mut server = Server::new(options)?;
         while let Some(planned) = next().transpose()? {
-            let exported = channel::export(&mut server, (dir, epoch), &planned, &progress).await;
+            let exported = channel::export(&mut server, (dir, epoch), &planned, &batch, &progress).await;
             exported.with_context(|| format!("channel {}", planned.id))?;
         }
         anyhow::Ok(())
     };
     try_join_all((0..WORKERS).map(work)).await?;
+    batch.commit().await?;
     let lost = progress.lost_files();
     ensure!(
         lost <= args.accept_lost_files,
         "the store lacks {lost} of the files; bring them back and run this again, or add --accept-lost-files {lost}"
     );
-    fs::write(dir.join("COMPLETE"), "")?;
+    // All names must be on disk before this file is.
+    batch.commit().await?;
+    File::create(dir.join("COMPLETE"))?;
+    lock.sync_all()?;
     outln!("{}", progress.finish());
     Ok(())
 }
@@ -145,33 +143,4 @@ fn claim(dir: &Path, manifest: &Manifest) -> Result<File> {
         file.finish()?;
     }
     Ok(lock)
-}
-
-/// Writes the channels with their heads, which fix where the export ends.
-async fn write_list(
-    server: &mut Server,
-    path: &Path,
-    only: Option<String>,
-    progress: &Progress,
-) -> Result<()> {
-    let mut list = Lines::create(path)?;
-    let mut query = only.is_none().then(String::new);
-    let mut channels = Vec::from_iter(only);
-    let mut count = 0;
-    if query.is_some() {
-        tokio::time::sleep(LIST_DELAY).await;
-    }
-    loop {
-        for id in &channels {
-            let it: Value = server.get(&format!("/v1/channels/{id}")).await?;
-            list.append(&[
-                json!({ "id": id, "class": it["class"], "head": it["head"], "settings": it["settings"] }),
-            ])?;
-            count += 1;
-            progress.show(|| format!("listing channels: {count}"));
-        }
-        let Some(next) = query else { return Ok(list.finish()?) };
-        let page: Page = server.get(&format!("/v1/service/channels{next}")).await?;
-        (channels, query) = (page.channels, page.next.map(|cursor| format!("?cursor={cursor}")));
-    }
 }
