@@ -1,9 +1,12 @@
-//! `throng-reads`: the part of `./x bench reads` that needs the state store and the client. See docs/internals/benchmarks.md.
+//! `throng-reads`: the parts of `./x bench reads` and `./x bench interfaces` that need the state store or the client. See
+//! docs/internals/benchmarks.md.
 
+mod chats;
 mod files;
 mod fill;
 mod history;
 mod measure;
+mod sdk;
 mod writer;
 
 use std::path::PathBuf;
@@ -27,6 +30,10 @@ enum Command {
     Fill { dir: PathBuf, messages: u64, channels: u64 },
     /// Read from running nodes in turns, and check every answer.
     Read(measure::Plan),
+    /// Fill a running node with chats.
+    Chats(chats::Plan),
+    /// Connect with the SDK, and repeat an action.
+    Sdk(sdk::Plan),
 }
 
 fn main() -> ExitCode {
@@ -34,7 +41,9 @@ fn main() -> ExitCode {
         Command::Fill { dir, messages, channels } => {
             History::of(messages, channels).and_then(|history| fill::run(&dir, history))
         }
-        Command::Read(plan) => measure::run(&plan),
+        Command::Read(plan) => block_on(measure::run(&plan)),
+        Command::Chats(plan) => block_on(chats::run(&plan)),
+        Command::Sdk(plan) => block_on(sdk::run(&plan)),
     };
     match report {
         Ok(report) => {
@@ -46,4 +55,8 @@ fn main() -> ExitCode {
             ExitCode::FAILURE
         }
     }
+}
+
+fn block_on<T>(future: impl Future<Output = Result<T>>) -> Result<T> {
+    tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(future)
 }

@@ -84,24 +84,20 @@ fn parse_target(text: &str) -> Result<Target> {
 }
 
 /// Returns the percentiles of the client and of the floor for each node.
-pub(crate) fn run(plan: &Plan) -> Result<Value> {
-    tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(async {
-        let mut readers = Vec::new();
-        let mut random = Rng::new(plan.seed);
-        for target in &plan.nodes {
-            readers.push(Reader::connect(plan, target).await?);
+pub(crate) async fn run(plan: &Plan) -> Result<Value> {
+    let mut readers = Vec::new();
+    let mut random = Rng::new(plan.seed);
+    for target in &plan.nodes {
+        readers.push(Reader::connect(plan, target).await?);
+    }
+    let reads = plan.reads as usize;
+    for done in (0..reads).step_by(TURN_READS) {
+        for reader in &mut readers {
+            reader.turn(TURN_READS.min(reads - done), &mut random).await?;
         }
-        let reads = plan.reads as usize;
-        for done in (0..reads).step_by(TURN_READS) {
-            for reader in &mut readers {
-                reader.turn(TURN_READS.min(reads - done), &mut random).await?;
-            }
-        }
-        let report = |reader: Reader<'_>| {
-            json!({ "client": percentiles(reader.reads), "floor": percentiles(reader.floor) })
-        };
-        Ok(readers.into_iter().map(report).collect())
-    })
+    }
+    let report = |reader: Reader<'_>| json!({ "client": percentiles(reader.reads), "floor": percentiles(reader.floor) });
+    Ok(readers.into_iter().map(report).collect())
 }
 
 struct Reader<'a> {

@@ -7,6 +7,7 @@ mod commits;
 mod cost_curve;
 mod faults;
 mod gateway;
+mod interfaces;
 mod peer;
 mod reads;
 
@@ -26,6 +27,7 @@ pub fn run(args: &[String]) -> Result<Tally> {
         Some((name, rest)) if name == "cost-curve" => cost_curve::run(rest),
         Some((name, rest)) if name == "faults" => faults::run(rest),
         Some((name, rest)) if name == "gateway" => gateway::run(rest),
+        Some((name, rest)) if name == "interfaces" => interfaces::run(rest),
         Some((name, rest)) if name == "million" => gateway::million::run(rest),
         Some((name, rest)) if name == "reads" => reads::run(rest),
         _ => {

@@ -33,6 +33,11 @@ pub fn cpu_seconds_with_children() -> Result<f64> {
     seconds_in_stat(std::process::id(), 11..15)
 }
 
+/// CPU time of those descendants alone.
+pub fn cpu_seconds_of_children() -> Result<f64> {
+    seconds_in_stat(std::process::id(), 13..15)
+}
+
 /// Adds up fields of proc_pid_stat(5), counted after the name: `utime`, `stime`, `cutime` and `cstime` are 11 to 14.
 fn seconds_in_stat(pid: u32, range: Range<usize>) -> Result<f64> {
     let stat = file::read(format!("/proc/{pid}/stat"))?;
