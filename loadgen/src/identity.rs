@@ -15,7 +15,7 @@ use throng_wire::{ChannelId, DeviceId, UserId};
 
 use crate::exit::Failure;
 use crate::limits::SESSIONS_PER_SOURCE;
-use crate::options::Route;
+use crate::options::{Route, weighted};
 
 /// Default lifetime of tokens, much longer than any run.
 const TOKEN_TTL: Duration = Duration::from_secs(24 * 3600);
@@ -102,7 +102,7 @@ pub(crate) struct Discover {
 
 impl Discover {
     /// Returns `None` if no target is an HTTP URL.
-    fn new(route: &Route, targets: &[Endpoint]) -> Result<Option<Self>, Failure> {
+    fn new(route: &Route, turns: &[&str], targets: &[Endpoint]) -> Result<Option<Self>, Failure> {
         let url = match (targets, targets.iter().any(|target| target.scheme.is_http())) {
             ([url], true) => Arc::new(url.clone()),
             (_, true) => return Err(Failure::usage("an http or https --target must be the only one")),
@@ -110,21 +110,18 @@ impl Discover {
             _ => return Err(Failure::usage("--region needs an http or https --target")),
         };
         let mut schemes =
-            route.transport.iter().map(|name| scheme_of(name, url.scheme)).collect::<Result<Vec<_>, _>>()?;
+            turns.iter().map(|name| scheme_of(name, url.scheme)).collect::<Result<Vec<_>, _>>()?;
         if schemes.is_empty() {
             schemes.push(if url.scheme.is_plaintext() { Scheme::Ws } else { Scheme::Wss });
         }
         if schemes.len() > usize::from(u8::MAX) {
-            return Err(Failure::usage("--transport has too many values"));
+            return Err(Failure::usage("with discovery, the weights of the transports may add up to 255"));
         }
         let mut regions = Vec::new();
         let mut sum = 0;
         for region in &route.region {
-            let (name, weight) = region.split_once('=').unwrap_or((region, "1"));
-            let weight = weight.parse::<u16>().ok().filter(|weight| *weight > 0 && !name.is_empty());
-            let invalid =
-                || Failure::usage(format!("--region {region}: expected a name and a weight from 1 to 65535"));
-            sum += u64::from(weight.ok_or_else(invalid)?);
+            let (name, weight) = weighted("--region", region, 1..=u16::MAX).map_err(Failure::usage)?;
+            sum += u64::from(weight);
             regions.push((name.into(), sum));
         }
         let targets = schemes.into_iter().map(|scheme| Arc::new(url.with_scheme(scheme))).collect();
@@ -142,7 +139,9 @@ impl Discover {
 /// Users of a run and the endpoints they share.
 pub(crate) struct Identities {
     tokens: Rc<Tokens>,
-    /// Endpoints by transport, in the requested order.
+    /// The endpoints of `--target`.
+    pub(crate) named: Vec<Endpoint>,
+    /// Endpoints by transport, in the order in which the sessions take turns.
     endpoints: Vec<Arc<[Arc<Endpoint>]>>,
     pub(crate) discover: Option<Discover>,
     /// The transport that `http` and `https` stand for.
@@ -156,13 +155,13 @@ impl Identities {
         let run = run_id.unwrap_or_else(new_run_id);
         let targets: Result<Vec<Endpoint>, _> = route.targets.iter().map(|url| url.parse()).collect();
         let targets = targets.map_err(Failure::usage)?;
-        let discover = Discover::new(route, &targets)?;
+        let turns = route.turns().map_err(Failure::usage)?;
+        let discover = Discover::new(route, &turns, &targets)?;
         let endpoints = match &discover {
             Some(discover) => discover.targets.iter().map(|target| [Arc::clone(target)].into()).collect(),
-            None => by_transport(route, &targets)?,
+            None => by_transport(&turns, &targets)?,
         };
-        let mut named =
-            OVER_HTTP.into_iter().filter(|(name, _)| route.transport.iter().any(|own| own == name));
+        let mut named = OVER_HTTP.into_iter().filter(|(name, _)| turns.contains(name));
         let (over_http, None) = (named.next().unwrap_or(OVER_HTTP[1]), named.next()) else {
             return Err(Failure::usage(
                 "--transport: one run has one of poll, long-poll and sse; `run transports` compares them",
@@ -171,7 +170,7 @@ impl Identities {
         let issued_s = throng_runtime::unix_millis() / 1000;
         let ttl_s = route.token_ttl.unwrap_or(TOKEN_TTL).as_secs().max(4).into();
         let tokens = Rc::new(Tokens { minter, run, issued_s, ttl_s, is_staggered: false, ring: None });
-        Ok(Self { tokens, endpoints, discover, over_http })
+        Ok(Self { tokens, named: targets, endpoints, discover, over_http })
     }
 
     /// Lets each session renew its token about this often, at evenly spread times.
@@ -206,7 +205,7 @@ impl Identities {
         Rc::clone(&self.tokens)
     }
 
-    /// Names of the transports in use.
+    /// Names of the transports that the sessions take in turn. A name is repeated according to its weight.
     pub(crate) fn transports(&self) -> Vec<&'static str> {
         let name = |scheme: Scheme| if scheme.is_http() { self.over_http.0 } else { scheme.as_str() };
         self.endpoints.iter().map(|list| name(list[0].scheme)).collect()
@@ -246,32 +245,30 @@ pub(crate) fn new_group_ids() -> impl FnMut() -> ChannelId {
 }
 
 /// Groups the targets by transport.
-fn by_transport(route: &Route, targets: &[Endpoint]) -> Result<Vec<Arc<[Arc<Endpoint>]>>, Failure> {
-    let mut schemes: Vec<String> = route.transport.clone();
+fn by_transport(turns: &[&str], targets: &[Endpoint]) -> Result<Vec<Arc<[Arc<Endpoint>]>>, Failure> {
+    let mut schemes = turns.to_vec();
     if schemes.is_empty() {
         for target in targets {
-            let scheme = target.scheme.as_str().to_string();
+            let scheme = target.scheme.as_str();
             if !schemes.contains(&scheme) {
                 schemes.push(scheme);
             }
         }
     }
-    let list = |scheme: &String| {
+    let list = |scheme: &str| {
         let mut endpoints: Vec<_> =
             targets.iter().filter(|target| target.scheme.as_str() == scheme).cloned().map(Arc::new).collect();
         if endpoints.is_empty() {
-            // HTTP shares its port with WebSocket.
-            let is_http = scheme_of(scheme, targets[0].scheme)?.is_http();
-            let shared: Vec<_> =
-                targets.iter().filter(|target| is_http && target.scheme != Scheme::Quic).collect();
-            for target in if shared.is_empty() { vec![&targets[0]] } else { shared } {
+            // All transports over TCP share one port. QUIC may have another.
+            let has_tcp = targets.iter().any(|target| target.scheme != Scheme::Quic);
+            for target in targets.iter().filter(|target| !has_tcp || target.scheme != Scheme::Quic) {
                 let url = format!("{}://{}", scheme_of(scheme, target.scheme)?.as_str(), target.authority());
                 endpoints.push(Arc::new(url.parse().map_err(Failure::usage)?));
             }
         }
         Ok(endpoints.into())
     };
-    schemes.iter().map(list).collect()
+    schemes.into_iter().map(list).collect()
 }
 
 /// The scheme of a transport. HTTP has TLS if the target has.

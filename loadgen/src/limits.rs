@@ -109,6 +109,15 @@ pub(crate) const MEMBERSHIPS_MAX: usize = 20_000_000;
 /// Number of deliveries in one run of a profile. The checks keep 8 bytes for each, so this is 8 GB.
 pub(crate) const DELIVERIES_MAX: f64 = 1e9;
 
+/// Weights of transports: percentages fit, and the sessions' turns repeat after a few hundred at most.
+pub(crate) const TRANSPORT_WEIGHTS: RangeInclusive<u16> = 1..=100;
+
+/// Number of stages of the rate in a profile: one for each hour of a day, and some spikes. Each has 800 KB of histograms.
+pub(crate) const RATE_STAGES_MAX: usize = 32;
+
+/// Number of devices that leave or return per turn. A TLS handshake starts in 100 µs, and sends must not wait long.
+pub(crate) const CHURN_PER_TURN: usize = 32;
+
 /// Size of a profile's file. The built-in ones have 2 KB.
 pub(crate) const PROFILE_BYTES_MAX: u64 = 64 * 1024;
 

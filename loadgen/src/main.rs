@@ -42,6 +42,7 @@ mod print;
 mod procfs;
 mod profile;
 mod report;
+mod rows;
 mod scenario;
 mod server;
 mod slo;
@@ -86,7 +87,7 @@ enum Command {
     },
     /// Print a built-in profile as TOML, to copy and change it (keys: docs/operate/load-profiles.md).
     Profile {
-        /// messenger, office or game
+        /// messenger, office, game or phones
         name: String,
     },
     /// Add HdrHistogram logs of generators or nodes, and print their percentiles by tag.

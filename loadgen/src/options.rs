@@ -1,6 +1,7 @@
 //! Options and values that several commands have in common.
 
 use std::net::Ipv4Addr;
+use std::ops::RangeInclusive;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -9,7 +10,7 @@ use clap::Args;
 use serde::{Deserialize, Serialize};
 use throng_client::Roots;
 
-use crate::limits::RATES;
+use crate::limits::{RATES, TRANSPORT_WEIGHTS};
 
 /// How sessions connect to the cluster.
 #[derive(Clone, Debug, Args, Serialize, Deserialize)]
@@ -19,10 +20,10 @@ pub(crate) struct Route {
     /// single http:// or https:// URL, each session asks its discovery for a gateway.
     #[arg(long = "target", required = true, value_name = "URL")]
     pub(crate) targets: Vec<String>,
-    /// Transports to use in turn: ws, wss, quic, poll, long-poll or sse. If there is no target for one of them, the host
-    /// and port of the first target are used; the last three use those of all WebSocket targets. Default: the
-    /// transports of the targets.
-    #[arg(long, value_delimiter = ',', value_name = "LIST")]
+    /// Transports of the sessions, with their shares, such as quic=7,wss=3. The names are ws, wss, quic, poll, long-poll
+    /// and sse. One without its own target uses the hosts and ports of the other targets. Default: `transports` of the
+    /// profile, or else those of the targets.
+    #[arg(long, value_delimiter = ',', value_name = "NAME[=WEIGHT]")]
     pub(crate) transport: Vec<String>,
     /// Regions that the sessions name to discovery, with their shares, such as eu=5,us=3,asia=1.
     #[arg(long, value_delimiter = ',', value_name = "NAME[=WEIGHT]")]
@@ -39,6 +40,41 @@ pub(crate) struct Route {
     /// A run is void if the p99 of the generator's own delay is above this.
     #[arg(long, default_value = "20ms", value_parser = duration, value_name = "TIME")]
     pub(crate) lag_max: Duration,
+}
+
+impl Route {
+    /// The transports that the sessions take in turn. Each name appears in proportion to its weight, at even gaps.
+    pub(crate) fn turns(&self) -> anyhow::Result<Vec<&str>> {
+        let entries = self.transport.iter().map(|entry| weighted("--transport", entry, TRANSPORT_WEIGHTS));
+        let entries = entries.collect::<anyhow::Result<Vec<_>>>()?;
+        let divides_all = |divisor: &u16| entries.iter().all(|(_, weight)| weight.is_multiple_of(*divisor));
+        let divisor = TRANSPORT_WEIGHTS.rev().find(divides_all).unwrap_or(1);
+        let mut turns = Vec::new();
+        for (name, weight) in entries {
+            let count = weight / divisor;
+            turns.extend((0..count).map(|turn| ((f64::from(turn) + 0.5) / f64::from(count), name)));
+        }
+        turns.sort_by(|one, other| one.0.total_cmp(&other.0));
+        Ok(turns.into_iter().map(|(_, name)| name).collect())
+    }
+}
+
+/// Parses `NAME[=WEIGHT]`, a value of `option`.
+pub(crate) fn weighted<'a>(
+    option: &str,
+    entry: &'a str,
+    weights: RangeInclusive<u16>,
+) -> anyhow::Result<(&'a str, u16)> {
+    let (name, weight) = entry.split_once('=').unwrap_or((entry, "1"));
+    let weight = weight.parse::<u16>().ok().filter(|weight| weights.contains(weight) && !name.is_empty());
+    let weight = weight.with_context(|| {
+        format!(
+            "{option} {entry}: expected a name and a weight from {} to {}",
+            weights.start(),
+            weights.end()
+        )
+    })?;
+    Ok((name, weight))
 }
 
 /// Files and addresses of the machine that sends the load. They never leave it.

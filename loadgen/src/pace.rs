@@ -9,6 +9,42 @@ use throng_base::{Instant, Rng};
 /// the intended send time. The delay is part of the schedule's error, which must stay below 1 ms.
 const QUANTUM: Duration = Duration::from_micros(250);
 
+/// A period in which the rate changes evenly between two multiples of a schedule's rate. Both are above 0.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Slope {
+    pub(crate) seconds: f64,
+    pub(crate) from: f64,
+    pub(crate) to: f64,
+}
+
+impl Slope {
+    /// The mean multiple over these periods, or 1 if they are empty.
+    pub(crate) fn mean(slopes: &[Self]) -> f64 {
+        let seconds: f64 = slopes.iter().map(|slope| slope.seconds).sum();
+        if seconds > 0.0 { slopes.iter().map(Self::area).sum::<f64>() / seconds } else { 1.0 }
+    }
+
+    /// The time in which a constant rate has as many sends.
+    fn area(&self) -> f64 {
+        self.seconds * f64::midpoint(self.from, self.to)
+    }
+
+    /// The time in which these periods have as many sends as a constant rate has in `area` seconds.
+    fn time_for(slopes: &[Self], mut area: f64) -> f64 {
+        let mut start = 0.0;
+        for slope in slopes {
+            if area < slope.area() {
+                // The square of the multiple grows evenly with the area.
+                let square = slope.from.powi(2) + 2.0 * area * (slope.to - slope.from) / slope.seconds;
+                return start + area / f64::midpoint(slope.from, square.max(0.0).sqrt());
+            }
+            area -= slope.area();
+            start += slope.seconds;
+        }
+        start + area
+    }
+}
+
 /// A schedule with even or random gaps. A send that could not leave in time keeps its intended send time, so its
 /// latency includes the wait (as in wrk2).
 #[derive(Clone, Debug)]
@@ -21,13 +57,16 @@ pub(crate) struct Pace {
     end: f64,
     /// Source of random gaps. Without it, every gap is 1.
     rng: Option<Rng>,
+    /// The course of the rate. Without any, it is constant.
+    slopes: Vec<Slope>,
 }
 
 impl Pace {
     /// Schedules `per_second` sends from `start` on, for `duration`, at most `most`.
     pub(crate) fn new(start: Instant, per_second: f64, duration: Duration, most: Option<u64>) -> Self {
         let fits = (per_second * duration.as_secs_f64()).round() as u64;
-        Self { start, per_second, position: 0.0, end: fits.min(most.unwrap_or(u64::MAX)) as f64, rng: None }
+        let end = fits.min(most.unwrap_or(u64::MAX)) as f64;
+        Self { start, per_second, position: 0.0, end, rng: None, slopes: Vec::new() }
     }
 
     /// Schedules a Poisson process with a mean of `per_second` sends from `start` on, for `duration`. Many independent
@@ -35,7 +74,12 @@ impl Pace {
     pub(crate) fn poisson(start: Instant, per_second: f64, duration: Duration, mut rng: Rng) -> Self {
         let position = exponential(&mut rng);
         let end = per_second * duration.as_secs_f64();
-        Self { start, per_second, position, end, rng: Some(rng) }
+        Self { start, per_second, position, end, rng: Some(rng), slopes: Vec::new() }
+    }
+
+    /// Lets the rate follow periods that together last as long as the schedule.
+    pub(crate) fn along(self, slopes: &[Slope]) -> Self {
+        Self { end: self.end * Slope::mean(slopes), slopes: slopes.to_vec(), ..self }
     }
 
     /// Extends the schedule.
@@ -60,8 +104,8 @@ impl Pace {
 
     /// When the next send is due, or `None` after the last one.
     pub(crate) fn next(&self) -> Option<Instant> {
-        (self.position < self.end)
-            .then(|| self.start + Duration::from_secs_f64(self.position / self.per_second))
+        let seconds = || Slope::time_for(&self.slopes, self.position / self.per_second);
+        (self.position < self.end).then(|| self.start + Duration::from_secs_f64(seconds()))
     }
 
     /// When to call [`Pace::take`] next, or `None` after the last send.
@@ -81,7 +125,7 @@ pub(crate) fn uniform(rng: &mut Rng) -> f64 {
 }
 
 /// Draws from the exponential distribution with mean 1.
-fn exponential(rng: &mut Rng) -> f64 {
+pub(crate) fn exponential(rng: &mut Rng) -> f64 {
     -(1.0 - uniform(rng)).ln()
 }
 
@@ -118,6 +162,18 @@ mod tests {
     fn a_message_limit_ends_the_schedule_early() {
         let pace = Pace::new(Instant::ZERO, 1000.0, Duration::from_secs(60), Some(3));
         assert_eq!(all(pace).len(), 3);
+    }
+
+    #[test]
+    fn sends_follow_a_ramp_and_a_spike() {
+        let slopes = [(0.0, 1.0, 1.0), (2.0, 1.0, 3.0), (1.0, 10.0, 10.0), (2.0, 3.0, 1.0)];
+        let slopes = slopes.map(|(seconds, from, to)| Slope { seconds, from, to });
+        let mut sends = [0_u32; 5];
+        for at in all(Pace::new(Instant::ZERO, 100.0, Duration::from_secs(5), None).along(&slopes)) {
+            sends[at.as_millis() as usize / 1000] += 1;
+        }
+        let expected = [150, 250, 1000, 250, 150];
+        assert!(sends.iter().zip(expected).all(|(seen, count)| seen.abs_diff(count) <= 1), "{sends:?}");
     }
 
     fn all(mut pace: Pace) -> Vec<Instant> {

@@ -9,6 +9,7 @@ use crate::figures::Figures;
 use crate::fleet::{Placed, Traffic};
 use crate::latency::{Histograms, Latency, Summary};
 use crate::profile::Workload;
+use crate::rows::{StageRow, TransportRow};
 use crate::server::Server;
 use crate::timeline::Timeline;
 
@@ -27,6 +28,9 @@ pub(crate) struct Report {
     /// Why the outcome is not "passed".
     pub(crate) reasons: Vec<String>,
     pub(crate) targets: Vec<String>,
+    /// A sentence for each target that had no session when all sessions were connected.
+    pub(crate) unused_targets: Vec<String>,
+    /// The transports that the sessions took in turn. A name is repeated according to its weight.
     pub(crate) transports: Vec<&'static str>,
     pub(crate) started_unix_ms: u64,
     pub(crate) elapsed_s: f64,
@@ -39,7 +43,11 @@ pub(crate) struct Report {
     pub(crate) traffic: Option<Traffic>,
     /// The effects of the `[activity]` of `run profile`.
     pub(crate) activity: Option<Echoes>,
+    /// The effects of the `[churn]` of `run profile`.
+    pub(crate) churn: Option<Absences>,
     pub(crate) phases: Vec<Phase>,
+    pub(crate) by_transport: Vec<TransportRow>,
+    pub(crate) by_stage: Vec<StageRow>,
     pub(crate) checks: Option<Checks>,
     pub(crate) pushes: Pushes,
     /// Additional measurements of the scenario.
@@ -66,6 +74,38 @@ pub(crate) struct Echoes {
     pub(crate) typing: u64,
     pub(crate) presence: u64,
     pub(crate) renewals: u64,
+}
+
+/// What happened to the devices that came and went.
+#[derive(Clone, Debug, Default, Serialize)]
+pub(crate) struct Absences {
+    /// Sessions that ended with a CLOSE frame, and without one.
+    pub(crate) closed: u64,
+    pub(crate) dropped: u64,
+    /// The fewest sessions that were connected at one time.
+    pub(crate) connected_min: usize,
+    /// Deliveries that devices had missed while they were away. They are not part of the delivery latency.
+    pub(crate) caught_up: u64,
+    /// Time from the end of an absence until the session was established, and until each missed message had arrived.
+    pub(crate) reconnect: Summary,
+    pub(crate) catch_up: Summary,
+}
+
+impl Absences {
+    /// The lines of the summary.
+    pub(crate) fn lines(&self) -> Vec<String> {
+        let Self { closed, dropped, caught_up, .. } = self;
+        let mut lines = vec![format!(
+            "churn: {closed} sessions closed, {dropped} dropped, {caught_up} deliveries caught up"
+        )];
+        for (name, latency) in [("reconnect", &self.reconnect), ("catch-up", &self.catch_up)] {
+            let Summary { count, p50_ms, p99_ms, .. } = latency;
+            if *count > 0 {
+                lines.push(format!("{name}: p50 {p50_ms:.1} ms, p99 {p99_ms:.1} ms ({count} measured)"));
+            }
+        }
+        lines
+    }
 }
 
 /// A period of load.
@@ -213,6 +253,7 @@ impl Report {
             exit_code: 0,
             reasons: Vec::new(),
             targets: Vec::new(),
+            unused_targets: Vec::new(),
             transports: Vec::new(),
             started_unix_ms: throng_runtime::unix_millis(),
             elapsed_s: 0.0,
@@ -222,7 +263,10 @@ impl Report {
             profile: None,
             traffic: None,
             activity: None,
+            churn: None,
             phases: Vec::new(),
+            by_transport: Vec::new(),
+            by_stage: Vec::new(),
             checks: None,
             pushes: Pushes::default(),
             figures: None,

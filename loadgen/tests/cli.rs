@@ -4,6 +4,7 @@ mod agents;
 mod capacity;
 mod discovery;
 mod merge;
+mod phones;
 mod profiles;
 mod report;
 mod rig;

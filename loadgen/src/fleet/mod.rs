@@ -9,6 +9,7 @@
 //!
 //! An idle session only holds its client machine and a file descriptor. Buffers are shared.
 
+mod addresses;
 mod discovery;
 mod interrupt;
 mod placement;
@@ -23,9 +24,9 @@ mod verify;
 mod wire;
 
 use std::cmp::Reverse;
-use std::collections::{BinaryHeap, HashMap, VecDeque};
+use std::collections::{BinaryHeap, VecDeque};
 use std::io;
-use std::net::{Ipv4Addr, SocketAddr};
+use std::net::Ipv4Addr;
 use std::rc::Rc;
 use std::sync::Arc;
 use std::time::Duration;
@@ -42,6 +43,7 @@ use throng_wire::{ClientMsgId, Code};
 use crate::identity::{Tokens, Waiting};
 use crate::limits::{CONNECTING_SLICE, READ_BYTES, TIMERS_PER_TURN};
 
+use addresses::Addresses;
 pub(crate) use interrupt::Interrupt;
 pub(crate) use placement::Placed;
 use placement::Placement;
@@ -68,6 +70,8 @@ struct Session {
     transports: [Transport; 2],
     /// Number of the current transport, to ignore events of earlier ones.
     generation: u32,
+    /// Index of the address of its last connection, in [`Addresses`].
+    address: u32,
     /// Whether an earlier TLS session of this client has left a ticket.
     has_ticket: bool,
     /// The session's only valid timer in the wheel.
@@ -116,7 +120,7 @@ pub(crate) struct Fleet {
     /// Results of writes. Kept to reuse the allocation.
     outcomes: Vec<(u64, io::Result<Write>)>,
     events: VecDeque<(SessionNo, ClientEvent)>,
-    addresses: HashMap<String, SocketAddr>,
+    addresses: Addresses,
     /// Set if discovery places the sessions.
     placement: Option<Placement>,
     config: Arc<Config>,
@@ -164,7 +168,7 @@ impl Fleet {
             dirty: Vec::new(),
             outcomes: Vec::new(),
             events: VecDeque::new(),
-            addresses: HashMap::new(),
+            addresses: Addresses::default(),
             placement: None,
             config: Arc::new(config),
             seed: throng_runtime::unix_millis() ^ u64::from(std::process::id()) << 40,
@@ -203,6 +207,7 @@ impl Fleet {
             client,
             transports: [Transport::NONE; 2],
             generation: 0,
+            address: 0,
             has_ticket: false,
             armed: None,
             dirty: false,
@@ -359,7 +364,11 @@ impl Fleet {
                 Output::Second(second) => self.carry_out_second(number, second, now),
                 Output::Event(event) => {
                     match event {
-                        ClientEvent::Connected(_) | ClientEvent::TokenRenewed => self.drop_token(number, now),
+                        ClientEvent::Connected(_) => {
+                            self.addresses.established(self.sessions[number].address);
+                            self.drop_token(number, now);
+                        }
+                        ClientEvent::TokenRenewed => self.drop_token(number, now),
                         // During a long outage, the token of a session that keeps trying expires.
                         ClientEvent::TokenExpiring { .. }
                         | ClientEvent::TokenRefused { code: Code::TOKEN_EXPIRED, .. } => {
@@ -415,6 +424,16 @@ impl Fleet {
         }
         self.sessions[number].client.handle_disconnected(now, "cut by the generator");
         self.service(number, now);
+    }
+
+    /// Ends a session until its client resumes. If it is dropped, the server gets no CLOSE frame.
+    pub(crate) fn leave(&mut self, number: SessionNo, is_dropped: bool) {
+        if is_dropped {
+            self.drop_wire(Slot::first(number), self.clock.now());
+        }
+        // The token may have expired when the session returns.
+        self.sessions[number].has_token = false;
+        self.act(number, Client::pause);
     }
 
     /// Stops reading from a session's socket until [`Fleet::resume_reading`] or its next connection. Plain WebSocket

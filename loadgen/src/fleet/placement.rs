@@ -149,8 +149,10 @@ impl Placement {
         let Some(place) = self.places.get_mut(number) else { return };
         match event {
             ClientEvent::Connected(_) => (place.connected, place.left) = (place.attempted, place.len + 1),
+            // After a pause, the next gateway of the old list could be in another region.
             ClientEvent::Disconnected {
-                reason: Reason::Closed { code: Code::TICKET_REQUIRED, .. }, ..
+                reason: Reason::Closed { code: Code::TICKET_REQUIRED, .. } | Reason::Paused,
+                ..
             } => place.left = 0,
             _ => {}
         }

@@ -239,7 +239,7 @@ impl Fleet {
         let Some(mut request) = polling.remove(|request| request.id == id) else { return };
         let endpoint = Arc::clone(&polling.endpoint);
         let own = polling.idle.take_if(|_| may_reuse && !request.is_call);
-        let address = match self.address(&endpoint) {
+        let address = match self.address(&endpoint, owner) {
             Ok(address) => address,
             Err(error) => return self.lost(slot, &error.to_string()),
         };
@@ -269,7 +269,9 @@ impl Fleet {
         polling.adapter.handle_response(request.id, status, retry_after, Bytes::from(body));
         let spare = if request.is_call { Some(connection) } else { polling.idle.replace(connection) };
         let endpoint = Arc::clone(&polling.endpoint);
-        if let Some((spare, address)) = spare.and_then(|spare| Some((spare, self.address(&endpoint).ok()?))) {
+        if let Some((spare, address)) =
+            spare.and_then(|spare| Some((spare, self.address(&endpoint, owner).ok()?)))
+        {
             self.share_connection(address, spare);
         }
         self.drive_polls(owner);

@@ -128,8 +128,14 @@ fn socket_for(to: IpAddr) -> io::Result<UdpSocket> {
 }
 
 impl Fleet {
-    pub(super) fn connect_quic(&mut self, slot: Slot, endpoint: &Endpoint, now: Instant) -> io::Result<Wire> {
-        let address = self.address(endpoint)?;
+    pub(super) fn connect_quic(
+        &mut self,
+        slot: Slot,
+        generation: u32,
+        endpoint: &Endpoint,
+        now: Instant,
+    ) -> io::Result<Wire> {
+        let address = self.address(endpoint, slot.token(generation))?;
         let key = self.quic.connect(now, self.clock, self.sockets.poller(), address, &endpoint.host)?;
         self.quic.enter(key, slot);
         Ok(Wire::Quic { key, is_up: false })

@@ -1,7 +1,6 @@
 //! The bytes of a session: a separate socket for WebSocket, a connection on the shared QUIC socket, or HTTP requests.
 
 use std::io::{self, IoSlice};
-use std::net::SocketAddr;
 use std::sync::Arc;
 
 use throng_base::Instant;
@@ -68,7 +67,7 @@ impl Fleet {
         let generation = session.generation;
         let Some(endpoint) = &self.place(slot, generation, endpoint) else { return };
         let started = match endpoint.scheme {
-            Scheme::Quic => self.connect_quic(slot, endpoint, now),
+            Scheme::Quic => self.connect_quic(slot, generation, endpoint, now),
             Scheme::Ws | Scheme::Wss => self.connect_tcp(slot, generation, endpoint),
             Scheme::Http | Scheme::Https => Ok(Wire::Polls(Box::new(Polling::new(Arc::clone(endpoint))))),
         };
@@ -83,7 +82,7 @@ impl Fleet {
     }
 
     fn connect_tcp(&mut self, slot: Slot, generation: u32, endpoint: &Endpoint) -> io::Result<Wire> {
-        let address = self.address(endpoint)?;
+        let address = self.address(endpoint, slot.token(generation))?;
         let options = ConnectOptions { source: identity::source(address, slot.number, self.first_source) };
         let stream = throng_runtime::connect(address, options)?;
         let tls = self.tunnel(slot.number, endpoint)?;
@@ -99,17 +98,6 @@ impl Fleet {
         let name = endpoint.host.clone().try_into().map_err(io::Error::other)?;
         let config = if self.sessions[number].has_ticket { &self.tls.again } else { &self.tls.first };
         Ok(Some(Box::new(Tunnel::dial(config, name).map_err(io::Error::other)?)))
-    }
-
-    /// Resolves an endpoint, once per name. A generator with 10,000 sessions should not stress the resolver.
-    pub(super) fn address(&mut self, endpoint: &Endpoint) -> io::Result<SocketAddr> {
-        let name = endpoint.authority();
-        if let Some(address) = self.addresses.get(&name) {
-            return Ok(*address);
-        }
-        let address = identity::resolve(endpoint)?;
-        self.addresses.insert(name, address);
-        Ok(address)
     }
 
     /// Sends the last bytes and closes a transport.

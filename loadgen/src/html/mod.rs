@@ -5,6 +5,7 @@ mod chart;
 mod latency;
 mod markup;
 pub(crate) mod plot;
+mod rows;
 mod server;
 
 use crate::check::Pushes;
@@ -30,6 +31,7 @@ pub(crate) fn render(report: &Report, objectives: &[Objective]) -> String {
     let sections = [
         summary(report),
         latency::render(report, objectives),
+        rows::render(report),
         server::stages(report),
         server::sessions(report),
         checks(report),

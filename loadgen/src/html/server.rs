@@ -87,11 +87,14 @@ pub(super) fn sessions(report: &Report) -> String {
         let bytes: f64 = costs.iter().map(|cost| cost.bytes() as f64 * cost.sessions as f64).sum();
         let _ = write!(answer, ", {} bytes each in the gateway", count((bytes / sessions) as u64));
     }
+    let mut transports = report.transports.clone();
+    transports.sort_unstable();
+    transports.dedup();
     let mut items = vec![
         ("Connected in".to_owned(), format!("{:.1} s", report.connections.connect_s)),
         ("Disconnects".to_owned(), count(report.connections.lost)),
         ("Channels".to_owned(), count(report.channels as u64)),
-        ("Transports".to_owned(), report.transports.join(", ")),
+        ("Transports".to_owned(), transports.join(", ")),
     ];
     let memory = report.memory.iter();
     items.extend(memory.map(|one| {

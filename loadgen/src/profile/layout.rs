@@ -29,8 +29,8 @@ impl Layout {
     /// size. Sessions that are left over in such a round have one channel less.
     pub(crate) fn new(profile: &Profile, mut rng: Rng) -> Self {
         let mut layout = Self { has_past: profile.past.is_some(), ..Self::default() };
-        let mut order: Vec<SessionNo> = (0..profile.sessions).collect();
-        let mut stranger = profile.sessions + profile.past.as_ref().map_or(0, |past| past.users);
+        let mut order: Vec<SessionNo> = (0..profile.devices()).collect();
+        let mut stranger = profile.devices() + profile.past.as_ref().map_or(0, |past| past.users);
         // Two users have only one direct chat.
         let mut pairs = HashSet::new();
         for group in &profile.groups {
@@ -57,7 +57,7 @@ impl Layout {
 
     /// Gives each session one more direct chat of the past. The rounds take turns between its two sides on the ring.
     fn add_neighbours(&mut self, profile: &Profile, past: &Past, group: &Group, round: usize) {
-        let sessions = profile.sessions;
+        let sessions = profile.devices();
         let stride = profile.stride();
         let step = round / 2;
         let side = round % 2;

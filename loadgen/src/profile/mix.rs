@@ -1,6 +1,6 @@
 //! Draws senders, readers and sizes from the distributions of a profile.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::ops::Range;
 use std::rc::Rc;
@@ -13,6 +13,9 @@ use crate::pace::uniform;
 /// A message can be answered until each session has sent about this many more. With a think time of a minute, that is 30 s.
 const ANSWERED_WITHIN: f64 = 0.5;
 
+/// Number of draws for a member who is not away. After that, the next such member is taken.
+const DRAWS_MAX: usize = 8;
+
 /// All channels of one size.
 struct Channels {
     members: Range<usize>,
@@ -21,6 +24,8 @@ struct Channels {
     /// The senders of the last messages, and how many of them are kept.
     recent: RefCell<VecDeque<usize>>,
     recent_max: usize,
+    /// For each member: whether its device is away. Invariant: at least one is not.
+    is_away: Vec<Cell<bool>>,
 }
 
 /// The distributions of a profile, with a source of random numbers.
@@ -39,7 +44,17 @@ pub(crate) struct Mix {
 }
 
 impl Channels {
+    /// Draws a member whose device is not away.
     fn member(&self, sleeping_share: Option<f64>, rng: &mut Rng) -> usize {
+        let is_present = |member: &usize| !self.is_away[member - self.members.start].get();
+        let drawn = (0..DRAWS_MAX).map(|_| self.any_member(sleeping_share, rng)).find(is_present);
+        drawn.unwrap_or_else(|| {
+            let from = self.any_member(None, rng);
+            (from..self.members.end).chain(self.members.start..from).find(is_present).expect("one stays")
+        })
+    }
+
+    fn any_member(&self, sleeping_share: Option<f64>, rng: &mut Rng) -> usize {
         let recent = self.recent.borrow();
         let is_sleeping = sleeping_share.is_none_or(|share| uniform(rng) < share);
         let mut below = |end: usize| rng.below(end as u64) as usize;
@@ -59,6 +74,7 @@ impl Mix {
                 (
                     group.share,
                     Rc::new(Channels {
+                        is_away: vec![Cell::new(false); members.len()],
                         members,
                         online: group.online(),
                         recent: RefCell::default(),
@@ -81,6 +97,29 @@ impl Mix {
     /// A mix with other random numbers that follows the same conversations.
     pub(crate) fn fork(&self, rng: Rng) -> Self {
         Self { rng, ..self.clone() }
+    }
+
+    /// Leaves out the members of a device, also in all forks. Returns false, and changes nothing, if no member of some size
+    /// of channel would be left to draw.
+    pub(crate) fn leave(&self, members: &[usize]) -> bool {
+        self.set_away(members, true);
+        let may_leave = self.groups.iter().all(|(_, channels)| channels.is_away.iter().any(|is| !is.get()));
+        if !may_leave {
+            self.come_back(members);
+        }
+        may_leave
+    }
+
+    pub(crate) fn come_back(&self, members: &[usize]) {
+        self.set_away(members, false);
+    }
+
+    fn set_away(&self, members: &[usize], is_away: bool) {
+        for (_, channels) in &self.groups {
+            for member in members.iter().filter(|member| channels.members.contains(*member)) {
+                channels.is_away[member - channels.members.start].set(is_away);
+            }
+        }
     }
 
     /// Draws a size of channel by its share, and then a member of such a channel.
@@ -138,6 +177,19 @@ mod tests {
             let cold = (0..2_000).filter(|_| !woken.contains(&layout.channel_of(reads.member()))).count();
             assert!(expected.contains(&woken.len()) && expected.contains(&cold), "{} {cold}", woken.len());
         }
+    }
+
+    #[test]
+    fn members_who_are_away_are_not_drawn_and_the_last_one_stays() {
+        let mut profile = Profile::read("messenger").expect("built in");
+        profile.groups.truncate(1);
+        profile.sessions = 20;
+        let layout = Layout::new(&profile, Rng::new(1));
+        let mix = Mix::new(&profile, &layout, Rng::new(2));
+        let mut fork = mix.fork(Rng::new(3));
+        let others = Vec::from_iter((0..layout.sessions.len()).filter(|member| *member != 5));
+        assert!(mix.leave(&others) && !mix.leave(&[5]));
+        assert!((0..100).all(|_| fork.sender() == 5));
     }
 
     #[test]

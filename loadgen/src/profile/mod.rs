@@ -10,6 +10,7 @@ mod mix;
 mod options;
 mod phones;
 mod rules;
+mod stages;
 mod workload;
 
 use std::collections::BTreeMap;
@@ -29,13 +30,15 @@ pub(crate) use mix::Mix;
 pub(crate) use options::Options;
 pub(crate) use phones::Churn;
 pub(crate) use rules::value;
+pub(crate) use stages::Stage;
 pub(crate) use workload::Workload;
 
 /// Names and texts of the built-in profiles.
-const BUILT_IN: [(&str, &str); 3] = [
+const BUILT_IN: [(&str, &str); 4] = [
     ("messenger", include_str!("../../profiles/messenger.toml")),
     ("office", include_str!("../../profiles/office.toml")),
     ("game", include_str!("../../profiles/game.toml")),
+    ("phones", include_str!("../../profiles/phones.toml")),
 ];
 
 /// The contents of a profile's file.
@@ -72,6 +75,9 @@ pub(crate) struct Profile {
     pub(crate) transports: BTreeMap<String, u16>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) churn: Option<Churn>,
+    /// How the rate changes during a run. Without any, it is constant.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) stages: Vec<Stage>,
 }
 
 /// What users do besides messages and history reads.

@@ -8,7 +8,7 @@ use crate::options::{duration, rate};
 
 #[derive(Clone, Debug, Args)]
 pub(crate) struct Options {
-    /// A built-in profile (messenger, office or game) or a file. `throng-loadgen profile NAME` prints one to start
+    /// A built-in profile (messenger, office, game or phones) or a file. `throng-loadgen profile NAME` prints one to start
     /// from.
     #[arg(value_name = "NAME|FILE.toml")]
     pub(crate) profile: String,

@@ -8,7 +8,9 @@ use throng_wire::limits::{BODY_MAX_CAP, CREATE_MEMBERS_MAX, PAGE_EVENTS_MAX};
 
 use super::{Group, Past, Profile};
 use crate::lane::BODY_MIN;
-use crate::limits::{GROUP_SIZE_MAX, MEMBERSHIPS_MAX, SESSION_CHANNELS_MAX};
+use crate::limits::{
+    GROUP_SIZE_MAX, MEMBERSHIPS_MAX, RATE_STAGES_MAX, SESSION_CHANNELS_MAX, TRANSPORT_WEIGHTS,
+};
 use crate::toml_file::{Contents, Invalid};
 
 /// Numbers of sessions. Each is a member of at least one channel.
@@ -19,6 +21,11 @@ pub(super) const READ_RATIOS: RangeInclusive<f64> = 0.0..=1000.0;
 
 /// Shares that must not be zero.
 const SHARES: RangeInclusive<f64> = 0.000_001..=1.0;
+
+/// Multiples of the rate in a stage.
+const FACTORS: RangeInclusive<f64> = 0.001..=1000.0;
+
+const TRANSPORTS: [&str; 6] = ["ws", "wss", "quic", "poll", "long-poll", "sse"];
 
 /// How far the sum of shares may be from 1, so that thirds can be written as 0.333.
 const SHARES_TOLERANCE: f64 = 0.002;
@@ -66,13 +73,43 @@ impl Profile {
         for (row, message) in self.messages.iter().enumerate() {
             cell(row, "messages.bytes", message.bytes, BODY_MIN..=BODY_MAX_CAP)?;
         }
+        self.check_phones()?;
+        self.check_stages()?;
         shares("groups.share", self.groups.iter().map(|group| group.share))?;
         shares("messages.share", self.messages.iter().map(|message| message.share))
     }
 
-    /// Checks that the channels can be made of `self.sessions` sessions.
+    fn check_phones(&self) -> Result<(), Invalid> {
+        for (name, weight) in &self.transports {
+            let key = format!("transports.{name}");
+            if !TRANSPORTS.contains(&name.as_str()) {
+                let why = anyhow!("unknown key `{name}`, expected one of {}", TRANSPORTS.join(", "));
+                return Err(Invalid::new(&key, why));
+            }
+            value(&key, *weight, TRANSPORT_WEIGHTS)?;
+        }
+        let Some(churn) = &self.churn else { return Ok(()) };
+        value("churn.session_seconds", churn.session_seconds, 0.1..=86_400.0)?;
+        value("churn.away_seconds", churn.away_seconds, 0.0..=86_400.0)?;
+        value("churn.drop_share", churn.drop_share, 0.0..=1.0)
+    }
+
+    fn check_stages(&self) -> Result<(), Invalid> {
+        if self.stages.is_empty() {
+            return Ok(());
+        }
+        within("the number of stages", self.stages.len(), 1..=RATE_STAGES_MAX)
+            .map_err(|why| Invalid::new("stages", why))?;
+        for (row, stage) in self.stages.iter().enumerate() {
+            cell(row, "stages.factor", stage.factor, FACTORS)?;
+            cell(row, "stages.ramp_to", stage.ramp_to.unwrap_or(1.0), FACTORS)?;
+        }
+        shares("stages.share", self.stages.iter().map(|stage| stage.share))
+    }
+
+    /// Checks that the channels can be made of the devices.
     pub(crate) fn check_channels(&self) -> anyhow::Result<()> {
-        let sessions = self.sessions;
+        let sessions = self.devices();
         if let Some(group) = self.groups.iter().find(|group| group.online() > sessions) {
             bail!("groups.size = {} is larger than the {sessions} sessions", group.size);
         }
@@ -86,7 +123,8 @@ impl Profile {
             );
         }
         let memberships = sessions * self.channels_per_session();
-        within("sessions times the sum of groups.per_session", memberships, 2..=MEMBERSHIPS_MAX)
+        let who = if self.churn.is_some() { "sessions, with those that are away," } else { "sessions" };
+        within(&format!("{who} times the sum of groups.per_session"), memberships, 2..=MEMBERSHIPS_MAX)
     }
 
     /// The direct chats with this many members offline.
@@ -99,7 +137,7 @@ impl Profile {
     pub(crate) fn stride(&self) -> usize {
         let Some(past) = &self.past else { return 1 };
         let farthest = self.direct(0).map(|group| group.per_session.div_ceil(2)).max().unwrap_or(1);
-        (past.users / self.sessions).min(past.chats / 2 / farthest)
+        (past.users / self.devices()).min(past.chats / 2 / farthest)
     }
 
     fn channels_per_session(&self) -> usize {

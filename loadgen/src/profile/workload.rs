@@ -1,5 +1,7 @@
 //! A profile with the changes from the command line.
 
+use std::time::Duration;
+
 use anyhow::{Context, anyhow, bail};
 use serde::Serialize;
 use throng_client_core::Session;
@@ -8,6 +10,7 @@ use super::rules::{READ_RATIOS, SESSIONS, within};
 use super::{Activity, Options, Profile};
 use crate::exit::Failure;
 use crate::limits::{DELIVERIES_MAX, RATES, SESSION_RATE_MAX};
+use crate::pace::Slope;
 
 /// All values that are in effect in a run. The fields are part of the JSON report.
 #[derive(Clone, Debug, Serialize)]
@@ -65,7 +68,9 @@ impl Workload {
         self.profile.check_channels()?;
         within("the rate (sessions divided by think_time)", self.rate, RATES)?;
         self.check_session_rate(SESSION_RATE_MAX, "no gateway can answer more than")?;
-        let deliveries = self.rate * self.mean_group_size * self.duration_s;
+        let [warmup, duration] = [self.warmup_s, self.duration_s].map(Duration::from_secs_f64);
+        let factor = Slope::mean(&self.profile.slopes(warmup, duration));
+        let deliveries = self.rate * factor * self.mean_group_size * self.duration_s;
         if deliveries > DELIVERIES_MAX {
             bail!(
                 "{} and --duration make {deliveries:.0} deliveries, but one run can check at most {DELIVERIES_MAX}",
@@ -95,12 +100,13 @@ impl Workload {
     }
 
     fn check_session_rate(&self, most: f64, limit: &str) -> anyhow::Result<()> {
-        let each = self.session_rate();
+        let each = self.session_rate() * self.profile.factor_max();
         if each <= most {
             return Ok(());
         }
+        let when = if self.profile.stages.is_empty() { "" } else { " in the highest stage" };
         Err(anyhow!(
-            "{} and read_ratio make each of the {} sessions send {each:.1} requests per second, but {limit} {most}",
+            "{} and read_ratio make each of the {} sessions send {each:.1} requests per second{when}, but {limit} {most}",
             self.rate_key,
             self.profile.sessions
         ))

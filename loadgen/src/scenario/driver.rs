@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use hdrhistogram::Histogram;
 use throng_base::Instant;
-use throng_client_core::{ClientEvent, Config};
+use throng_client_core::{ClientEvent, Config, Reason};
 use throng_runtime::errln;
 
 use super::cli::Common;
@@ -101,6 +101,7 @@ pub(super) struct Driver {
     last_interval: Duration,
     last_open: Instant,
     targets: Vec<String>,
+    unused_targets: Vec<String>,
     /// The first failure after the measurements began.
     failure: Option<Failure>,
 }
@@ -120,7 +121,11 @@ impl Driver {
     ) -> Result<Self, Failure> {
         let Common { route, credentials: Credentials { key, from, .. }, .. } = common;
         let allowed = throng_runtime::raise_nofile_limit();
-        let mut identities = Identities::new(route, key, common.run_id.clone())?;
+        let mut route = route.clone();
+        if let Some(workload) = workload.filter(|_| route.transport.is_empty()) {
+            route.transport = workload.profile.transport_option();
+        }
+        let mut identities = Identities::new(&route, key, common.run_id.clone())?;
         if let Some(gap_s) = workload
             .and_then(|workload| workload.renewal_gap_s(workload.rate))
             .filter(|_| route.token_ttl.is_none())
@@ -173,7 +178,8 @@ impl Driver {
             next_progress: now + Duration::from_secs(1),
             last_interval: Duration::ZERO,
             last_open: now,
-            targets: route.targets.clone(),
+            targets: route.targets,
+            unused_targets: Vec::new(),
             failure: None,
         })
     }
@@ -213,6 +219,12 @@ impl Driver {
         self.bytes_per_session = grown.map(|bytes| bytes as f64 / self.fleet.len().max(1) as f64);
         if let Some(reason) = last_reason {
             errln!("throng-loadgen: {} attempts to connect failed (last: {reason})", self.connections.lost);
+        }
+        if end == End::Over {
+            self.unused_targets = self.fleet.unused(&self.identities.named);
+            for sentence in &self.unused_targets {
+                errln!("throng-loadgen: {sentence}");
+            }
         }
         Ok(end)
     }
@@ -296,6 +308,7 @@ impl Driver {
                 self.connections.to_quick_builds += u64::from(is_quick);
             }
             ClientEvent::Irregular { irregularity, .. } => self.pushes.count(*irregularity),
+            ClientEvent::Disconnected { reason: Reason::Paused, .. } => {}
             ClientEvent::Disconnected { .. }
             | ClientEvent::Closed { .. }
             | ClientEvent::TokenRefused { .. } => {
@@ -361,6 +374,7 @@ impl Driver {
         report.elapsed_s = self.elapsed().as_secs_f64();
         report.sessions = self.fleet.len();
         report.targets = self.targets.clone();
+        report.unused_targets.clone_from(&self.unused_targets);
         report.transports = self.identities.transports();
         report.connections = self.connections.clone();
         report.discovery = self.fleet.placed();

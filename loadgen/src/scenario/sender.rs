@@ -20,6 +20,7 @@ use crate::limits::{BACKLOG_MAX, SENDS_PER_TURN};
 use crate::pace::Pace;
 use crate::profile::Mix;
 use crate::report::{Pair, Phase};
+use crate::rows::{Measure, Rows};
 
 /// Copies without an answer for this long are sent again, because their connection may have failed.
 const REMIND_AFTER: Duration = Duration::from_millis(1500);
@@ -40,6 +41,7 @@ pub(super) struct Sender {
     pub(super) model: Model,
     pub(super) checks: Checks,
     pub(super) ack: Latency,
+    pub(super) rows: Rows,
     /// Chooses lane and size of each send of an open model. Without it, the lanes take turns and all sizes are equal.
     pub(super) mix: Option<Mix>,
     /// Due sends that did not fit into an outbox: lane, size and intended send time.
@@ -58,7 +60,7 @@ pub(super) struct Sender {
     rng: Rng,
     /// Sends that are due before this instant are not measured.
     pub(super) measure_from: Instant,
-    measure_until: Instant,
+    pub(super) measure_until: Instant,
     /// Whether the latencies of the phase are final.
     is_closed: bool,
     /// Whether a phase has begun that the driver's observer does not know yet.
@@ -85,6 +87,7 @@ impl Sender {
             model: Model::Off,
             checks: Checks::default(),
             ack: Latency::new(),
+            rows: Rows::default(),
             mix: None,
             backlog: VecDeque::new(),
             by_slot: Vec::new(),
@@ -112,6 +115,7 @@ impl Sender {
     /// Starts a phase with empty histograms.
     pub(super) fn begin(&mut self, now: Instant, load: &Load, model: Model) {
         self.ack = Latency::new();
+        self.rows.reset();
         self.measured_acks = 0;
         self.before = (self.sent, self.acked, self.refused);
         let warmup = load.warmup.min(load.duration / 2);
@@ -141,10 +145,13 @@ impl Sender {
     /// Records how long the unanswered sends have waited, as a lower bound of their latency. Later answers are not
     /// measured. The driver must take another interval after this.
     pub(super) fn close(&mut self, now: Instant) {
-        let backlog = self.backlog.iter().map(|(.., intended)| (*intended, None));
-        for (intended, sent) in self.lanes.iter().flat_map(Lane::waiting).chain(backlog) {
+        let backlog =
+            self.backlog.iter().map(|(lane, _, intended)| (self.lanes[*lane].session, (*intended, None)));
+        let waiting = self.lanes.iter().flat_map(|lane| lane.waiting().map(move |send| (lane.session, send)));
+        for (session, (intended, sent)) in waiting.chain(backlog) {
             if self.measures(intended) {
                 self.ack.record(now.since(intended), now.since(sent.unwrap_or(now)));
+                self.rows.record(Measure::Ack, session, intended, now);
             }
         }
         self.is_closed = true;
@@ -282,6 +289,11 @@ impl Sender {
             && self.lanes.iter().all(Lane::is_quiet)
     }
 
+    /// Whether due sends wait for room in an outbox.
+    pub(super) fn has_backlog(&self) -> bool {
+        !self.backlog.is_empty()
+    }
+
     /// Number of due sends without an answer.
     pub(super) fn unanswered(&self) -> usize {
         self.backlog.len() + self.sent.saturating_sub(self.acked + self.refused) as usize
@@ -328,10 +340,12 @@ impl Sender {
         self.acked += 1;
         // Throughput counts acks that arrive in the measured time. Latency counts sends that were due in it.
         self.measured_acks += u64::from(now >= self.measure_from && now < self.measure_until);
+        self.rows.acked(now);
+        let session = self.lanes[lane].session;
         if self.measures(acked.intended) {
             self.ack.record(now.since(acked.intended), now.since(acked.sent));
+            self.rows.record(Measure::Ack, session, acked.intended, now);
         }
-        let session = self.lanes[lane].session;
         let channel = self.lanes[lane].channel;
         if let Some(acks) = &mut self.acks {
             acks.record(&channel, acked.intended, now);

@@ -78,6 +78,11 @@ pub(super) fn transports(args: &TransportsArgs) -> Result<Exit, Failure> {
     };
     output::check(&[("--json", json)])?;
     let mut report = Report::new("transports", &run_id.clone().unwrap_or_else(identity::new_run_id));
+    if route.transport.iter().any(|name| name.contains('=')) {
+        return Err(Failure::usage(
+            "`transports` gives all sessions one transport at a time, so it takes no weights",
+        ));
+    }
     let names =
         if route.transport.is_empty() { ALL.map(String::from).into() } else { route.transport.clone() };
     let mut costs = Vec::new();

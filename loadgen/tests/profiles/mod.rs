@@ -7,19 +7,19 @@ use serde_json::Value;
 use super::rig::Node;
 use super::{code, loadgen};
 
-fn built_in(name: &str) -> String {
+pub(super) fn built_in(name: &str) -> String {
     let output = loadgen(&["profile", name]);
     assert_eq!(code(&output), 0, "{output:?}");
     String::from_utf8(output.stdout).expect("text")
 }
 
-fn number(report: &Value, pointer: &str) -> f64 {
+pub(super) fn number(report: &Value, pointer: &str) -> f64 {
     report.pointer(pointer).and_then(Value::as_f64).unwrap_or_else(|| panic!("no {pointer} in {report:#}"))
 }
 
 /// Asserts that `run profile` ends with a usage error of one line that contains these words.
 #[track_caller]
-fn assert_refused(args: &[&str], words: &[&str]) {
+pub(super) fn assert_refused(args: &[&str], words: &[&str]) {
     let output =
         loadgen(&[&["run", "profile", "--target", "ws://127.0.0.1:1", "--key", "none"], args].concat());
     let text = String::from_utf8_lossy(&output.stderr);
@@ -29,7 +29,7 @@ fn assert_refused(args: &[&str], words: &[&str]) {
 
 /// Asserts that a run found no violation and received every answer. A busy machine may void its speed (exit code 6).
 #[track_caller]
-fn assert_correct(report: &Value) {
+pub(super) fn assert_correct(report: &Value) {
     let reasons = report["reasons"].as_array().expect("a list");
     assert_eq!(reasons.len(), usize::from(report["exit_code"] == 6), "{report:#}");
     assert_eq!(report["phases"][0]["acked"], report["phases"][0]["sent"]);
@@ -128,7 +128,7 @@ fn a_changed_copy_of_a_profile_runs_with_exact_checks_and_follows_its_seed() {
 }
 
 #[test]
-fn every_built_in_profile_runs() {
+fn every_built_in_profile_without_tls_runs() {
     let node = Node::start("");
     // The largest group of `game` is too large for one CREATE.
     for (name, sessions) in [("messenger", "20"), ("office", "200"), ("game", "500")] {

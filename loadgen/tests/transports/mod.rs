@@ -5,7 +5,7 @@ use throng_rig::http;
 use crate::rig::{Node, Process, wait};
 
 /// The development certificate is valid for this address.
-const CERTIFIED: &str = "127.0.0.1:0";
+pub(super) const CERTIFIED: &str = "127.0.0.1:0";
 
 #[test]
 fn one_command_compares_all_transports() {

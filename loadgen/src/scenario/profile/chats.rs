@@ -13,6 +13,7 @@ use crate::identity::{Identities, new_group_ids};
 use crate::lane::{Lane, Stamp};
 use crate::latency::Latency;
 use crate::profile::Layout;
+use crate::rows::Measure;
 use crate::scenario::sender::Sender;
 
 /// Members are numbered as in [`Layout`]. Each has the lane with its number, which names its session and channel. The only
@@ -62,6 +63,11 @@ impl Chats {
         channels.binary_search_by_key(&channel, |(id, _)| *id).ok().map(|at| channels[at].1)
     }
 
+    /// The members that a session is.
+    pub(super) fn members_of(&self, session: SessionNo) -> Vec<usize> {
+        self.by_session[session].iter().map(|(_, member)| *member).collect()
+    }
+
     /// All members of the channel that `member` is in.
     pub(super) fn members_with(&self, member: usize) -> Range<usize> {
         self.layout.channels[self.layout.channel_of(member)].clone()
@@ -81,17 +87,21 @@ impl Chats {
         Seq(self.tracks[member].head())
     }
 
-    /// Checks and measures a delivery.
-    pub(super) fn deliver(&mut self, sender: &mut Sender, now: Instant, member: usize, event: &Event) {
+    /// Checks a delivery. Returns its stamp if it is a message of another member from the measured time.
+    pub(super) fn deliver(&mut self, sender: &mut Sender, member: usize, event: &Event) -> Option<Stamp> {
         self.tracks[member].delivered(event, &mut sender.checks);
         if event.kind != EventKind::MESSAGE {
-            return;
+            return None;
         }
         self.delivered += 1;
-        let Some(stamp) = Stamp::decode(&event.body) else { return };
-        if stamp.lane as usize != member && stamp.intended >= sender.measure_from {
-            self.latency.record(now.since(stamp.intended), now.since(stamp.handed));
-        }
+        Stamp::decode(&event.body)
+            .filter(|stamp| stamp.lane as usize != member && stamp.intended >= sender.measure_from)
+    }
+
+    /// Records the latency of a delivery to a session.
+    pub(super) fn measure(&mut self, sender: &mut Sender, now: Instant, session: SessionNo, stamp: Stamp) {
+        self.latency.record(now.since(stamp.intended), now.since(stamp.handed));
+        sender.rows.record(Measure::Deliver, session, stamp.intended, now);
     }
 
     /// For each channel, the number of deliveries that are missing up to its newest acknowledged or delivered event.

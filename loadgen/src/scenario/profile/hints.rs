@@ -12,7 +12,7 @@ use super::chats::Chats;
 use crate::fleet::SessionNo;
 use crate::lane::{Lane, Stamp};
 use crate::limits::SENDS_PER_TURN;
-use crate::pace::{Pace, uniform};
+use crate::pace::{Pace, Slope, uniform};
 use crate::profile::{Activity, Mix};
 use crate::report::Echoes;
 use crate::scenario::driver::Driver;
@@ -39,9 +39,9 @@ impl Hints {
     }
 
     /// Starts the schedule, for `rate` messages per second.
-    pub(super) fn begin(&mut self, now: Instant, rate: f64, duration: Duration) {
+    pub(super) fn begin(&mut self, now: Instant, rate: f64, duration: Duration, slopes: &[Slope]) {
         let rate = rate * (self.activity.typing + self.activity.presence);
-        self.pace = Some(Pace::poisson(now, rate, duration, self.rng.fork(1)));
+        self.pace = Some(Pace::poisson(now, rate, duration, self.rng.fork(1)).along(slopes));
         self.echoes = Echoes::default();
     }
 

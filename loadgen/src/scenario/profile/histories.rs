@@ -135,7 +135,7 @@ impl Task for Histories<'_> {
             ClientEvent::Delivered { event, .. } if self.audit == Audit::EveryMember => {
                 // Draining does not wait for the joins at the start of a chat without messages.
                 if let Some(member) = member {
-                    self.chats.deliver(self.sender, driver.fleet.now(), member, &event);
+                    self.chats.deliver(self.sender, member, &event);
                 }
             }
             ClientEvent::Delivered { event, .. } => {

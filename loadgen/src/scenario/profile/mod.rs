@@ -4,9 +4,11 @@
 //! ```text
 //!   connect ─► set up ─► send and read ─► drain ─► verify
 //!              set_up    sender, reads, hints      histories      chats: what each member received
+//!                        devices
 //! ```
 
 mod chats;
+mod devices;
 mod hints;
 mod histories;
 mod kind;
@@ -17,16 +19,19 @@ mod throttle;
 mod trials;
 mod users;
 
+use std::time::Duration;
+
 use throng_base::Rng;
 
 use super::cli::{Common, Load, ProfileArgs};
 use super::driver::End;
-use super::sender::Model;
+use super::sender::{Model, Sender};
 use crate::exit::{Exit, Failure};
 use crate::fleet::Traffic;
-use crate::pace::Pace;
-use crate::profile::{Layout, Mix, Workload};
+use crate::pace::{Pace, Slope};
+use crate::profile::{Layout, Mix, Stage, Workload};
 
+use devices::Devices;
 use hints::Hints;
 pub(super) use kind::Kind;
 use reads::Reads;
@@ -41,7 +46,9 @@ pub(super) fn run(args: &ProfileArgs) -> Result<Exit, Failure> {
     let mut rng = Rng::new(workload.seed);
     let mut run = prepare(&args.common, &load, &workload, &mut rng)?;
     if run.set_up()? {
-        let is_complete = send(&mut run, &workload, workload.rate, &load, &mut rng)?;
+        let slopes = workload.profile.slopes(load.warmup.min(load.duration / 2), load.duration);
+        run.start_churn();
+        let is_complete = send(&mut run, &workload, workload.rate, &slopes, &load, &mut rng)?;
         run.print_phase();
         if is_complete {
             run.verify()?;
@@ -58,17 +65,31 @@ fn prepare<'a>(
 ) -> Result<Run<'a>, Failure> {
     let profile = &workload.profile;
     let layout = || Layout::new(profile, rng.fork(0));
-    let mut run = Run::new(&Kind::PROFILE, common, load, profile.sessions, Some(workload), layout)?;
+    let mut run = Run::new(&Kind::PROFILE, common, load, profile.devices(), Some(workload), layout)?;
     let users = &mut run.users;
     let report = &mut run.report;
     let layout = &users.chats.layout;
     let mix = users.sender.mix.insert(Mix::new(profile, layout, rng.fork(1)));
     users.reads = Some(Reads::new(profile.reads, mix.fork(rng.fork(2)), rng.fork(3)));
     let mix = mix.fork(rng.fork(6));
-    users.hints = Some(Hints::new(profile.activity, profile.sessions, mix, rng.fork(7)));
+    users.hints = Some(Hints::new(profile.activity, profile.devices(), mix.clone(), rng.fork(7)));
+    users.devices = profile.churn.map(|churn| Devices::new(churn, profile.devices(), mix, rng.fork(8)));
     report.body_bytes = workload.body_bytes();
-    report.profile = Some(workload.clone());
+    let in_effect = report.profile.insert(workload.clone());
+    if !common.route.transport.is_empty() {
+        in_effect.profile.transports.clear();
+    }
     Ok(run)
+}
+
+/// Gives each stage its row. `slopes` do not include the warm-up.
+fn add_stages(sender: &mut Sender, stages: &[Stage], slopes: &[Slope], rate: f64) {
+    let mut start = sender.measure_from;
+    for (stage, slope) in stages.iter().zip(slopes) {
+        let end = start + Duration::from_secs_f64(slope.seconds);
+        sender.rows.add_stage(&stage.name, start..end, rate * Slope::mean(&[*slope]));
+        start = end;
+    }
 }
 
 /// Sends and reads at random times, and waits for the answers. Returns whether the histories can be verified. Searches
@@ -77,18 +98,22 @@ fn send(
     run: &mut Run<'_>,
     workload: &Workload,
     rate: f64,
+    slopes: &[Slope],
     load: &Load,
     rng: &mut Rng,
 ) -> Result<bool, Failure> {
     let Run { driver, users, report, .. } = run;
     let now = driver.fleet.now();
     let until = now + load.duration;
-    users.sender.begin(now, load, Model::Open(Pace::poisson(now, rate, load.duration, rng.fork(4))));
+    let pace = |rate: f64, rng: Rng| Pace::poisson(now, rate, load.duration, rng).along(slopes);
+    users.sender.begin(now, load, Model::Open(pace(rate, rng.fork(4))));
+    let measured = slopes.get(1..).unwrap_or_default();
+    add_stages(&mut users.sender, &workload.profile.stages, measured, rate);
     if let Some(reads) = &mut users.reads {
-        reads.pace = Some(Pace::poisson(now, rate * workload.profile.read_ratio, load.duration, rng.fork(5)));
+        reads.pace = Some(pace(rate * workload.profile.read_ratio, rng.fork(5)));
     }
     if let Some(hints) = &mut users.hints {
-        hints.begin(now, rate, load.duration);
+        hints.begin(now, rate, load.duration, slopes);
     }
     users.state = State::Send { until: Some(until) };
     driver.fleet.traffic = Traffic::default();
@@ -103,7 +128,7 @@ fn send(
     report.traffic = Some(driver.fleet.traffic);
     users.sender.end(stopped);
     let share = users.throttle.take().as_ref().map_or(1.0, Throttle::share);
-    run.close_phase("rate", Some(rate * share));
+    run.close_phase("rate", Some(rate * Slope::mean(measured) * share));
     let Run { driver, users, report, .. } = run;
     if end != End::TimeUp {
         return Ok(end.note(report, Kind::PROFILE.draining));

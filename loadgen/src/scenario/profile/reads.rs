@@ -1,6 +1,6 @@
 //! History reads on their own schedule: a user opens a chat or scrolls up.
 
-use std::collections::{HashMap, VecDeque};
+use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
 
 use throng_base::{Instant, Rng};
@@ -16,6 +16,7 @@ use crate::latency::Latency;
 use crate::limits::{BACKLOG_MAX, SENDS_PER_TURN};
 use crate::pace::{Pace, uniform};
 use crate::profile::{Mix, Pages};
+use crate::rows::Measure;
 use crate::scenario::driver::Driver;
 use crate::scenario::sender::Sender;
 
@@ -37,7 +38,7 @@ pub(super) struct Reads {
     /// Due reads of sessions that have too many unanswered requests.
     backlog: VecDeque<Read>,
     /// Unanswered reads, each with the time when it was passed to its client. A client accepts 64.
-    in_flight: HashMap<(SessionNo, RequestId), (Read, Instant)>,
+    in_flight: BTreeMap<(SessionNo, RequestId), (Read, Instant)>,
     pub(super) latency: Latency,
     pub(super) answered: u64,
     /// Number of events in all answers.
@@ -54,7 +55,7 @@ impl Reads {
             mix,
             rng,
             backlog: VecDeque::new(),
-            in_flight: HashMap::new(),
+            in_flight: BTreeMap::new(),
             latency: Latency::new(),
             answered: 0,
             events: 0,
@@ -129,6 +130,7 @@ impl Reads {
                 self.events += events.len() as u64;
                 if sender.measures(read.intended) {
                     self.latency.record(now.since(read.intended), now.since(handed));
+                    sender.rows.record(Measure::Read, request.0, read.intended, now);
                 }
                 check_page(&chats.tracks[read.member], read.after, &events, &mut sender.checks);
             }
@@ -144,13 +146,21 @@ impl Reads {
     }
 
     /// Records how long the unanswered reads have waited, as a lower bound of their latency.
-    pub(super) fn close(&mut self, sender: &Sender, now: Instant) {
+    pub(super) fn close(&mut self, sender: &mut Sender, now: Instant) {
         let backlog = self.backlog.iter().map(|read| (*read, now));
         for (read, handed) in self.in_flight.values().copied().chain(backlog) {
             if sender.measures(read.intended) {
                 self.latency.record(now.since(read.intended), now.since(handed));
+                let session = sender.lanes[read.member].session;
+                sender.rows.record(Measure::Read, session, read.intended, now);
             }
         }
+    }
+
+    /// Whether a read of this session may be waiting.
+    pub(super) fn waits_for(&self, session: SessionNo) -> bool {
+        let own = (session, RequestId(0))..(session + 1, RequestId(0));
+        !self.backlog.is_empty() || self.in_flight.range(own).next().is_some()
     }
 
     /// Whether the schedule has no further reads.

@@ -6,6 +6,7 @@ use throng_base::Instant;
 use throng_client_core::Config;
 
 use super::chats::Chats;
+use super::devices::Devices;
 use super::histories::Histories;
 use super::kind::{Audit, Kind};
 use super::users::{State, Users};
@@ -14,7 +15,8 @@ use crate::lane::BODY_MIN;
 use crate::pace::Pace;
 use crate::print::{out, outln};
 use crate::profile::{Layout, Workload};
-use crate::report::{Pair, Phase, Report};
+use crate::report::{Absences, Pair, Phase, Report};
+use crate::rows::{Rows, Table};
 use crate::scenario::cli::{Common, Load};
 use crate::scenario::driver::{Driver, End};
 use crate::scenario::room_scenario::SET_UP;
@@ -54,6 +56,7 @@ impl<'a> Run<'a> {
         let config = Config { inbox, request_deadline: REQUEST_DEADLINE, ..Config::default() };
         let driver = Driver::for_profile(common, sessions, config, workload)?;
         let mut sender = Sender::new(load, throng_runtime::unix_millis(), driver.fleet.now())?;
+        sender.rows = Rows::new(&driver.identities.transports(), sessions, kind.transport);
         let chats = Chats::new(&driver.identities, layout(), sessions, &mut sender.lanes);
         let mut report = Report::new(kind.name, driver.identities.run_id());
         report.channels = chats.layout.channels.len();
@@ -82,6 +85,13 @@ impl<'a> Run<'a> {
             return Err(Failure::preflight(why));
         }
         Ok(end.note(report, kind.setting_up) && end == End::Over)
+    }
+
+    /// Lets the devices come and go during the next phase, if the profile asks for that.
+    pub(super) fn start_churn(&mut self) {
+        if let Some(devices) = &mut self.users.devices {
+            devices.begin(self.driver.fleet.now());
+        }
     }
 
     /// Runs a phase in which `rate` messages per second are sent at even gaps.
@@ -126,6 +136,15 @@ impl<'a> Run<'a> {
     pub(super) fn print_phase(&self) {
         if let Some(phase) = self.report.phases.last() {
             print_phase(self.kind.audit, phase, &self.users);
+            let Report { by_transport, by_stage, churn, .. } = &self.report;
+            for table in
+                [Table::of_transports(by_transport, phase.name), Table::of_stages(by_stage)].iter().flatten()
+            {
+                out!("{}", table.text());
+            }
+            for line in churn.iter().flat_map(Absences::lines) {
+                outln!("{line}");
+            }
         }
     }
 
@@ -133,11 +152,14 @@ impl<'a> Run<'a> {
     pub(super) fn close_phase(&mut self, name: &'static str, rate: Option<f64>) {
         let Self { kind, load, driver, users, report, .. } = self;
         if let Some(reads) = &mut users.reads {
-            reads.close(&users.sender, driver.fleet.now());
+            reads.close(&mut users.sender, driver.fleet.now());
         }
         users.sender.close(driver.fleet.now());
         driver.take_interval(users);
-        let Users { sender, chats, reads, .. } = &*users;
+        let Users { sender, chats, reads, devices, .. } = &*users;
+        report.by_transport.extend(sender.rows.by_transport(name));
+        report.by_stage = sender.rows.by_stage(sender.measure_until);
+        report.churn = devices.as_ref().map(Devices::absences);
         let mut phase = sender.phase(name, rate);
         if kind.audit.has_subscribers() {
             phase.deliver = Some(Pair::of(&chats.latency));

@@ -68,6 +68,7 @@ impl Trials<'_> {
         if let Some(gap_s) = self.workload.renewal_gap_s(rate) {
             self.run.driver.identities.set_renewal_gap(gap_s);
         }
+        self.run.start_churn();
         let mut report = self.trial(rate, duration)?;
         slo::judge(&self.objectives, &mut report);
         Ok(report)
@@ -77,6 +78,7 @@ impl Trials<'_> {
     pub(crate) fn saturate(&mut self, rate: f64, duration: Duration) -> Result<Report, Failure> {
         let requests = rate * (1.0 + self.workload.profile.read_ratio);
         self.run.users.throttle = Some(Throttle::new(self.run.driver.fleet.now(), requests));
+        self.run.start_churn();
         self.trial(rate, duration)
     }
 
@@ -96,7 +98,7 @@ impl Trials<'_> {
             reads.last_error = None;
         }
         let load = Load { duration, warmup: LEAD_IN.min(duration / 10), ..self.load.clone() };
-        self.is_drained = send(&mut self.run, self.workload, rate, &load, &mut self.rng)?;
+        self.is_drained = send(&mut self.run, self.workload, rate, &[], &load, &mut self.rng)?;
         self.take_report()
     }
 

@@ -7,6 +7,7 @@ use throng_client_core::ClientEvent;
 use throng_wire::frame::{Answer, Channel};
 
 use super::chats::Chats;
+use super::devices::Devices;
 use super::hints::Hints;
 use super::kind::Kind;
 use super::reads::Reads;
@@ -50,6 +51,7 @@ pub(super) struct Users<'a> {
     pub(super) sender: Sender,
     pub(super) reads: Option<Reads>,
     pub(super) hints: Option<Hints>,
+    pub(super) devices: Option<Devices>,
     pub(super) throttle: Option<Throttle>,
     /// The fewest requests per second that a gateway allows a session.
     pub(super) allowed: f64,
@@ -77,6 +79,7 @@ impl<'a> Users<'a> {
             sender,
             reads: None,
             hints: None,
+            devices: None,
             throttle: None,
             allowed: f64::MAX,
             failed: None,
@@ -95,6 +98,9 @@ impl<'a> Users<'a> {
         }
         if let Some(hints) = &mut self.hints {
             hints.pace = None;
+        }
+        if let Some(devices) = &mut self.devices {
+            devices.end();
         }
     }
 
@@ -122,7 +128,15 @@ impl<'a> Users<'a> {
         let deliveries: u64 = self.chats.missing(&self.sender.lanes).sum();
         let acks = self.sender.unanswered();
         let pages = self.unanswered_reads();
-        format!("{acks} acks, {deliveries} deliveries and {pages} pages were missing")
+        let text = format!("{acks} acks, {deliveries} deliveries and {pages} pages were missing");
+        match self.absent() {
+            0 => text,
+            absent => format!("{text}, and {absent} devices had not returned"),
+        }
+    }
+
+    fn absent(&self) -> usize {
+        self.devices.as_ref().map_or(0, Devices::absent)
     }
 
     /// Whether the server has answered everything and has stopped delivering. Overload does not explain that.
@@ -151,8 +165,14 @@ impl<'a> Users<'a> {
         let is_new = self.state == State::SetUp && !self.chats.layout.has_past;
         match event {
             ClientEvent::Delivered { event, .. } => {
-                self.last_delivery = driver.fleet.now();
-                self.chats.deliver(&mut self.sender, self.last_delivery, member, event);
+                let now = driver.fleet.now();
+                self.last_delivery = now;
+                let session = self.chats.layout.sessions[member];
+                if let Some(stamp) = self.chats.deliver(&mut self.sender, member, event)
+                    && !self.devices.as_mut().is_some_and(|all| all.catches_up(now, session, stamp.intended))
+                {
+                    self.chats.measure(&mut self.sender, now, session, stamp);
+                }
             }
             ClientEvent::Answered { result: Ok(Answer::Channel(Channel { head, .. })), .. } => {
                 self.set_up.joined(&mut self.chats, member, *head);
@@ -186,6 +206,11 @@ impl Task for Users<'_> {
                 self.allowed = self.allowed.min(terms.rate_max.map_or(f64::MAX, f64::from));
                 if let Some(Err(why)) = self.workload.map(|workload| workload.check_limits(&terms)) {
                     self.fail(format!("{why:#}"));
+                }
+            }
+            ClientEvent::Connected(_) => {
+                if let Some(devices) = &mut self.devices {
+                    devices.connected(&self.chats, driver.fleet.now(), session);
                 }
             }
             ClientEvent::Answered { result: Err(error), .. } if self.state == State::SetUp => {
@@ -222,10 +247,13 @@ impl Task for Users<'_> {
         let read =
             self.reads.as_mut().and_then(|reads| reads.due(driver, &self.chats, &self.sender.lanes, now));
         let hint = self.hints.as_mut().and_then(|hints| hints.due(driver, &self.sender.lanes, now));
+        let change = self.devices.as_mut().and_then(|devices| {
+            devices.due(&mut driver.fleet, &self.chats, &self.sender, self.reads.as_ref())
+        });
         if self.throttle.is_some() {
             return Some(now + STEP); // a schedule that stands still is always about to be due
         }
-        [send, read, hint, latest].into_iter().flatten().min()
+        [send, read, hint, change, latest].into_iter().flatten().min()
     }
 
     fn is_over(&mut self, driver: &Driver, now: Instant) -> bool {
@@ -241,7 +269,9 @@ impl Task for Users<'_> {
             State::Drain if now < self.next_check => false,
             State::Drain => {
                 self.next_check = now + CHECK_EVERY;
-                self.is_answered() && self.chats.missing(&self.sender.lanes).all(|missing| missing == 0)
+                self.absent() == 0
+                    && self.is_answered()
+                    && self.chats.missing(&self.sender.lanes).all(|missing| missing == 0)
             }
         }
     }
@@ -261,6 +291,9 @@ impl Task for Users<'_> {
         }
         if let Some(hints) = self.hints.as_ref().map(Hints::line).filter(|hints| !hints.is_empty()) {
             line += &format!("  with {hints}");
+        }
+        if let Some(devices) = &self.devices {
+            line += &devices.line();
         }
         line
     }
