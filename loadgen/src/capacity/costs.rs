@@ -67,7 +67,8 @@ impl Costs {
         let messages = sent(report).filter(|sent| *sent > 0.0)?;
         let sessions = sum(report, "/after/gateway_sessions");
         let routers = numbers(report, "/after/router/shards").count() as f64;
-        if routers < most(report, "/after/voters")? || sessions < report["sessions"].as_f64()? {
+        let connected = report.pointer("/churn/connected_min").unwrap_or(&report["sessions"]).as_f64()?;
+        if routers < most(report, "/after/voters")? || sessions < connected {
             return None;
         }
         let traffic = |name: &str| Some(rounded(report["traffic"][name].as_f64()? / messages));
