@@ -111,4 +111,8 @@ impl Failure {
     pub(crate) fn preflight(why: impl Display) -> Self {
         Self::new(Exit::Preflight, why)
     }
+
+    pub(crate) fn interrupted() -> Self {
+        Self::new(Exit::Interrupted, "interrupted")
+    }
 }

@@ -1,8 +1,8 @@
 //! Signals: Ctrl-C and SIGTERM interrupt the run. SIGUSR1 only stops the sending, for callers that choose its length.
 
 use std::io;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, LazyLock};
 
 use throng_runtime::Waker;
 use tokio::signal::unix::{Signal, SignalKind, signal};
@@ -14,6 +14,9 @@ pub(crate) struct Interrupt {
     is_finishing: Arc<AtomicBool>,
 }
 
+/// One for the process, so that a signal between two parts of a run is not lost.
+static RECEIVED: LazyLock<Interrupt> = LazyLock::new(Interrupt::default);
+
 impl Interrupt {
     /// Starts a thread that waits for these signals until the process ends.
     pub(crate) fn watch(waker: Waker) -> io::Result<Self> {
@@ -23,7 +26,7 @@ impl Interrupt {
         let terminate = signal(SignalKind::terminate())?;
         let finish = signal(SignalKind::user_defined1())?;
         drop(guard);
-        let asked = Self::default();
+        let asked = RECEIVED.clone();
         let interrupted = Arc::clone(&asked.is_interrupted);
         let finishing = Arc::clone(&asked.is_finishing);
         std::thread::Builder::new().name("signals".into()).spawn(move || {

@@ -82,4 +82,20 @@ impl Stop {
     pub(crate) fn is_requested(&self) -> bool {
         self.0.is_interrupted()
     }
+
+    /// Runs `work` until it ends or a stop is requested.
+    pub(crate) async fn cancels(
+        &self,
+        work: impl Future<Output = Result<(), Failure>>,
+    ) -> Result<(), Failure> {
+        let requested = async {
+            while !self.is_requested() {
+                tokio::time::sleep(POLL).await;
+            }
+        };
+        tokio::select! {
+            result = work => result,
+            () = requested => Err(Failure::interrupted()),
+        }
+    }
 }

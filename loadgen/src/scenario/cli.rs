@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use anyhow::Context;
-use clap::{Args, Command, Subcommand};
+use clap::{ArgGroup, Args, Command, Subcommand};
 
 use crate::options::{Credentials, Route, duration, rate};
 use crate::profile;
@@ -189,6 +189,7 @@ pub(crate) struct PushArgs {
 
 /// Options of `run idle`.
 #[derive(Clone, Debug, Args)]
+#[command(group = ArgGroup::new("gateway").args(["gateway_pid", "gateway_status"]).multiple(true))]
 pub(crate) struct IdleArgs {
     #[command(flatten)]
     pub(crate) common: Common,
@@ -211,10 +212,10 @@ pub(crate) struct IdleArgs {
     #[arg(long, value_name = "URL")]
     pub(crate) router_status: Option<String>,
     /// Objective: maximum number of bytes per session at the gateway.
-    #[arg(long, value_name = "BYTES")]
+    #[arg(long, requires = "gateway", value_name = "BYTES")]
     pub(crate) max_gateway_bytes: Option<f64>,
     /// Objective: maximum number of bytes per session in the router's registry.
-    #[arg(long, value_name = "BYTES")]
+    #[arg(long, requires = "router_status", value_name = "BYTES")]
     pub(crate) max_router_bytes: Option<f64>,
     /// Do not request the inbox after connecting.
     #[arg(long)]

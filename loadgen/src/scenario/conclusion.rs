@@ -19,6 +19,10 @@ use crate::{hgrm, html, output, slo};
 pub(super) fn conclude(mut driver: Driver, mut report: Report, common: &Common) -> Result<Exit, Failure> {
     driver.fill(&mut report);
     super::note_violations(&mut report);
+    let has_sent = report.phases.is_empty() || report.phases.iter().any(|phase| phase.sent > 0);
+    if !has_sent && !report.has_ended_early {
+        report.outcome(Exit::Objective, "no message was sent, so nothing was measured");
+    }
     slo::judge(&common.slo, &mut report);
     write_files(&mut driver, &mut report, common);
     if report.phases.is_empty() && report.figures.is_none() {

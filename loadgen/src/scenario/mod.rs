@@ -19,6 +19,7 @@ mod sender;
 mod steady;
 mod storm;
 mod traffic;
+mod trigger;
 mod watcher;
 
 use std::io::Write;

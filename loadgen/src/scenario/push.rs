@@ -9,6 +9,7 @@ use tokio::task::JoinSet;
 use super::cli::PushArgs;
 use super::driver::Driver;
 use crate::exit::{Exit, Failure};
+use crate::job::Stop;
 use crate::limits::PUSH_CONNECTIONS;
 use crate::print::outln;
 use crate::report::Report;
@@ -24,7 +25,8 @@ pub(super) fn run(args: &PushArgs) -> Result<Exit, Failure> {
     options.roots = args.common.credentials.roots();
     let runtime =
         tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(Failure::preflight)?;
-    runtime.block_on(async {
+    let stop = Stop::watch()?;
+    let result = runtime.block_on(stop.cancels(async {
         let mut requests = JoinSet::new();
         for user in 0..args.users {
             let idle = if requests.len() < PUSH_CONNECTIONS { None } else { finish(&mut requests).await? };
@@ -34,9 +36,15 @@ pub(super) fn run(args: &PushArgs) -> Result<Exit, Failure> {
         }
         while finish(&mut requests).await?.is_some() {}
         Ok::<_, Failure>(())
-    })?;
-    outln!("{} users get {}push notifications", args.users, if args.unsubscribe { "no " } else { "" });
-    super::conclude(driver, Report::new("push", name), &args.common)
+    }));
+    let mut report = Report::new("push", name);
+    if stop.is_requested() {
+        report.note(Err(Failure::interrupted()));
+    } else {
+        result?;
+        outln!("{} users get {}push notifications", args.users, if args.unsubscribe { "no " } else { "" });
+    }
+    super::conclude(driver, report, &args.common)
 }
 
 async fn change(mut api: Api, user: usize, unsubscribe: bool) -> Result<Api, ApiError> {

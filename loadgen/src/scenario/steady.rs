@@ -2,7 +2,6 @@
 //! `failover` measures how long sessions take to recover from a fault.
 
 use std::collections::HashMap;
-use std::process::Child;
 use std::time::Duration;
 
 use throng_base::Instant;
@@ -14,6 +13,7 @@ use super::driver::{Driver, Task};
 use super::room_scenario::{self, RoomScenario};
 use super::rooms::{Plan, Rooms};
 use super::traffic::Traffic;
+use super::trigger::Trigger;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Cost, Failover, Figures, Transports};
 use crate::fleet::SessionNo;
@@ -57,7 +57,7 @@ struct Steady<'a> {
     delivered: u64,
     deliver: Latency,
     cost: Option<Cost>,
-    trigger: Option<Child>,
+    trigger: Option<Trigger>,
     /// Whether to drop all connections when the trigger has ended.
     cuts: bool,
     sessions: Vec<Recovery>,
@@ -194,8 +194,12 @@ impl<'a> Steady<'a> {
         }
         let after = totals(driver)?;
         let delivered = self.delivered - delivered;
+        if delivered == 0 {
+            report.outcome(Exit::Objective, "no message was delivered in the measured time");
+            return Ok(());
+        }
         let [cpu_us, wire_bytes, socket_bytes] =
-            [0, 1, 2].map(|at| (after[at] - before[at]) / delivered.max(1) as f64);
+            [0, 1, 2].map(|at| (after[at] - before[at]) / delivered as f64);
         self.send(driver, report, None)?;
         self.cost = Some(Cost {
             transport: driver.identities.transports()[0],
@@ -216,12 +220,14 @@ impl<'a> Steady<'a> {
         report: &mut Report,
         args: &FailoverArgs,
     ) -> Result<(), Failure> {
-        self.trigger = Some(super::storm::start(&args.trigger)?);
+        self.trigger = Some(Trigger::start(&args.trigger)?);
         self.cuts = args.cut;
         if self.send(driver, report, Some(args.duration))? {
             self.send(driver, report, None)?;
         }
-        let _ = self.trigger.take().map(|mut trigger| trigger.wait()); // the command prints its own errors
+        if let Some(trigger) = self.trigger.take() {
+            trigger.wait(driver);
+        }
         let noticed = self.noticed.corrected();
         let resumed = self.resumed.corrected();
         let resent = self.resent.corrected();
@@ -297,7 +303,7 @@ impl Task for Steady<'_> {
     }
 
     fn due(&mut self, driver: &mut Driver, now: Instant) -> Option<Instant> {
-        if self.cuts && self.trigger.as_mut().is_some_and(|trigger| !matches!(trigger.try_wait(), Ok(None))) {
+        if self.cuts && self.trigger.as_mut().is_some_and(Trigger::has_ended) {
             self.cuts = false;
             self.since = Some(now);
             (0..self.sessions.len()).for_each(|session| driver.fleet.cut(session));

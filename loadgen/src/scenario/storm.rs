@@ -1,6 +1,5 @@
 //! `storm`: all sessions lose their connection at once. Measures how long they take to reconnect and catch up.
 
-use std::process::{Child, Command};
 use std::time::Duration;
 
 use throng_base::Instant;
@@ -10,6 +9,7 @@ use super::cli::StormArgs;
 use super::driver::{Driver, Task};
 use super::room_scenario::{self, RoomScenario};
 use super::rooms::{Plan, Rooms};
+use super::trigger::Trigger;
 use super::watcher::Watcher;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Figures, Storm as Measured};
@@ -101,7 +101,7 @@ impl RoomScenario for Storm<'_> {
         let before = self.watcher.as_ref().map(|watcher| watcher.changes);
         let since = driver.fleet.now();
         self.state = State::Storm { since };
-        let helper = args.trigger.as_deref().map(start).transpose()?;
+        let helper = args.trigger.as_deref().map(Trigger::start).transpose()?;
         if helper.is_none() {
             (0..self.rooms.plan().sessions()).for_each(|session| driver.fleet.cut(session));
         }
@@ -111,11 +111,14 @@ impl RoomScenario for Storm<'_> {
             self.rooms.publish(driver, room, since, crate::lane::BODY_MIN);
         }
         let end = driver.drive(self, args.within)?;
-        if let Some(mut helper) = helper {
-            let _ = helper.wait(); // the command prints its own errors
+        if let Some(helper) = helper {
+            helper.wait(driver);
         }
         if !end.note(report, "reconnecting") {
             return Ok(());
+        }
+        if self.ended == 0 {
+            report.outcome(Exit::Objective, "the trigger has ended no session");
         }
         let (Some(back), Some(in_sync)) = (self.back, self.in_sync) else { return Ok(()) };
         if cpu_s.is_some() || self.watcher.is_some() {
@@ -155,7 +158,8 @@ impl Storm<'_> {
     /// Records which sessions are connected and up to date.
     fn sample(&mut self, driver: &Driver, now: Instant, since: Instant) {
         self.memory.sample();
-        if driver.fleet.open() < driver.fleet.len() {
+        // Until the trigger takes effect, all sessions are connected.
+        if self.ended == 0 || driver.fleet.open() < driver.fleet.len() {
             return;
         }
         let took = now.since(since);
@@ -164,12 +168,6 @@ impl Storm<'_> {
             self.in_sync.get_or_insert(took);
         }
     }
-}
-
-/// Starts the command that breaks the connections.
-pub(super) fn start(command: &str) -> Result<Child, Failure> {
-    let child = Command::new("sh").args(["-c", command]).spawn();
-    child.map_err(|error| Failure::preflight(format!("--trigger: {error}")))
 }
 
 impl Task for Storm<'_> {

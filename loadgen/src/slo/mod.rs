@@ -169,7 +169,10 @@ impl Counter {
                 is_complete && has_deliveries,
             ),
             Self::Gaps => found(checks?.gaps + pushes.after_gap, is_complete && has_deliveries),
-            Self::Refused => report.phases.iter().map(|phase| phase.refused).reduce(|sum, count| sum + count),
+            Self::Refused => found(
+                report.phases.iter().map(|phase| phase.refused).sum(),
+                report.phases.iter().any(|phase| phase.sent > 0),
+            ),
             Self::Disconnects => found(report.connections.lost, report.connections.established > 0),
         }
     }

@@ -88,3 +88,9 @@ fn faults_that_the_client_repaired_count() {
     }
     assert!(crate::html::render(&report, &[]).contains("6 violations in 100 events"));
 }
+
+#[test]
+fn refusals_are_not_measured_if_nothing_was_sent() {
+    let report = report(vec![Phase { sent: 0, ..phase("open", 0.0, 1) }]);
+    assert_eq!(seen(&report, "refused = 0"), ("not measured".into(), false));
+}

@@ -18,6 +18,7 @@ use crate::scenario::driver::{Driver, Task};
 use crate::scenario::room_scenario::{self, RoomScenario, SET_UP};
 use crate::scenario::rooms::{Plan, Rooms};
 use crate::scenario::traffic::Traffic;
+use crate::scenario::trigger::Trigger;
 
 /// Length of the traffic before the drain.
 const WARM_UP: Duration = Duration::from_secs(2);
@@ -85,9 +86,9 @@ impl RoomScenario for Drain<'_> {
         let now = driver.fleet.now();
         self.traffic = Some(Traffic::new(&args.rooms, report, now, args.within));
         self.since = Some(now);
-        let mut helper = crate::scenario::storm::start(&args.trigger)?;
+        let helper = Trigger::start(&args.trigger)?;
         let end = driver.drive(self, args.within)?;
-        let _ = helper.wait(); // the command prints its own errors
+        helper.wait(driver);
         end.note(report, "moving");
         self.traffic = None;
         driver.drive(self, SET_UP)?.note(report, "catching up");

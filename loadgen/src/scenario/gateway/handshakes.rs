@@ -18,6 +18,7 @@ use crate::print::{out, outln};
 use crate::report::Report;
 use crate::scenario::cli::HandshakesArgs;
 use crate::scenario::driver::{Driver, End, Task};
+use crate::scenario::trigger::Trigger;
 
 /// How long to wait for the last normal session after it was due.
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -68,7 +69,7 @@ fn measure(
         let before = run.connect.corrected();
         let slow = Slowloris::start(target, args.slow).map_err(Failure::preflight)?;
         (run.slow, run.wanted) = (Some(slow), args.slow);
-        let helper = args.trigger.as_deref().map(crate::scenario::storm::start).transpose()?;
+        let helper = args.trigger.as_deref().map(Trigger::start).transpose()?;
         let gather = if helper.is_some() { args.gather } else { GATHER };
         if driver.drive(run, gather)? == End::TimeUp && args.slow > 0 {
             outln!("the server keeps only {} slow connections open", run.standing());
@@ -76,10 +77,7 @@ fn measure(
         run.wanted = 0;
         run.phase(driver, args, report, "with slow connections")?;
         out!("{}", run.connect.table("connect time of normal clients, with slow connections"));
-        if let Some(mut helper) = helper {
-            let _ = helper.kill(); // fails if it has already ended
-            let _ = helper.wait();
-        }
+        drop(helper);
         let during = run.connect.corrected();
         let standing = run.standing();
         let begun = run.slow.as_ref().map_or(0, Slowloris::begun);

@@ -19,6 +19,7 @@ use throng_runtime::{out, outln};
 use crate::check::Checks;
 use crate::exit::{Exit, Failure};
 use crate::figures::Figures;
+use crate::job::Stop;
 use crate::lane::Stamp;
 use crate::limits::SENDS_PER_TURN;
 use crate::pace::Pace;
@@ -72,12 +73,19 @@ pub(super) fn run(args: &NatsArgs) -> Result<Exit, Failure> {
     report.sessions = args.connections;
     report.body_bytes = args.load.body.max(crate::lane::BODY_MIN);
     report.transports = vec!["nats"];
-    tokio::task::LocalSet::new().block_on(&runtime, async {
+    let stop = Stop::watch()?;
+    let run = stop.cancels(async {
         let mut nats = Nats::connect(args).await?;
         let outcome = nats.load(&mut report).await;
         nats.finish(&mut report);
         outcome
-    })?;
+    });
+    let result = tokio::task::LocalSet::new().block_on(&runtime, run);
+    if stop.is_requested() {
+        report.note(Err(Failure::interrupted()));
+    } else {
+        result?;
+    }
     crate::scenario::conclude_comparison(report, &args.json)
 }
 

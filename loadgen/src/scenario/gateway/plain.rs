@@ -16,6 +16,7 @@ use super::waves::Waves;
 use crate::check::Checks;
 use crate::exit::{Exit, Failure};
 use crate::figures::Figures;
+use crate::job::{POLL, Stop};
 use crate::lane::Stamp;
 use crate::limits::{DESCRIPTORS_SPARE, READ_BYTES};
 use crate::procfs;
@@ -63,9 +64,16 @@ pub(super) fn run(args: &PlainArgs) -> Result<Exit, Failure> {
     report.body_bytes = args.waves.body;
     report.targets = vec![args.target.to_string()];
     let failed = |error: std::io::Error| Failure::preflight(format!("{}: {error}", args.target));
-    let mut plain = Plain::connect(args).map_err(failed)?;
+    let stop = Stop::watch()?;
+    let mut plain = match Plain::connect(args, &stop) {
+        Err(_) if stop.is_requested() => {
+            report.note(Err(Failure::interrupted()));
+            return crate::scenario::conclude_comparison(report, &args.json);
+        }
+        connected => connected.map_err(failed)?,
+    };
     let begun = plain.clock.now();
-    plain.run()?;
+    report.note(plain.run(&stop));
     report.elapsed_s = plain.clock.now().since(begun).as_secs_f64();
     report.generator.cpu = procfs::thread_cpu_seconds() / report.elapsed_s;
     outln!("checks: {}", plain.checks.line());
@@ -78,12 +86,15 @@ pub(super) fn run(args: &PlainArgs) -> Result<Exit, Failure> {
 }
 
 impl Plain {
-    fn connect(args: &PlainArgs) -> std::io::Result<Self> {
+    fn connect(args: &PlainArgs, stop: &Stop) -> std::io::Result<Self> {
         let clock = Clock::new();
         let poller = Poller::new()?;
         let mut rng = Rng::new(throng_runtime::unix_millis());
         let mut subscribers = Vec::new();
         for number in 0..args.waves.subscribers {
+            if stop.is_requested() {
+                return Err(ErrorKind::Interrupted.into());
+            }
             let (stream, tail) = open(args.target, "/subscribe", &mut rng)?;
             stream.set_nonblocking(true)?;
             poller.register(&stream, number as u64, Interest::Read)?;
@@ -97,11 +108,12 @@ impl Plain {
         Ok(Self { clock, poller, subscribers, publisher, rng, waves, body, sent: 0, checks })
     }
 
-    fn run(&mut self) -> Result<(), Failure> {
+    fn run(&mut self, stop: &Stop) -> Result<(), Failure> {
         let lost = |error: std::io::Error| Failure { exit: Exit::TargetLost, text: error.to_string() };
         let mut ready = Vec::<Event>::new();
         let mut buffer = vec![0; READ_BYTES];
-        loop {
+        let mut last_input = self.clock.now();
+        while !stop.is_requested() {
             let now = self.clock.now();
             let due = self.waves.due(now)?;
             if self.waves.is_over() {
@@ -110,14 +122,17 @@ impl Plain {
             if due > 0 {
                 self.publish(now, due).map_err(lost)?;
             }
-            self.poller.wait(&mut ready, Some(SILENCE_MAX)).map_err(lost)?;
-            if ready.is_empty() {
+            self.poller.wait(&mut ready, Some(POLL)).map_err(lost)?;
+            if !ready.is_empty() {
+                last_input = now;
+            } else if now.since(last_input) > SILENCE_MAX {
                 return Err(lost(ErrorKind::TimedOut.into()));
             }
             for event in &ready {
                 self.read(event.token as usize, &mut buffer).map_err(lost)?;
             }
         }
+        Err(Failure::interrupted())
     }
 
     /// Publishes a burst with a single write, as a Throng session does.
@@ -219,7 +234,11 @@ fn open(target: SocketAddr, path: &str, rng: &mut Rng) -> std::io::Result<(TcpSt
     let mut answer = Vec::new();
     let mut buffer = [0; 4096];
     loop {
-        let bytes = stream.read(&mut buffer)?;
+        let bytes = match stream.read(&mut buffer) {
+            // A signal ends a read that has a time limit. The caller checks for it before the next connection.
+            Err(error) if error.kind() == ErrorKind::Interrupted => continue,
+            read => read?,
+        };
         if bytes == 0 {
             return Err(ErrorKind::ConnectionAborted.into());
         }

@@ -78,6 +78,10 @@ impl RoomScenario for Slow<'_> {
         out!("{}", self.deliver.table("delivery latency, all reading"));
         let before = self.deliver.corrected();
         let slow: Vec<SessionNo> = (0..driver.fleet.len()).filter(|session| self.is_slow(*session)).collect();
+        if slow.is_empty() {
+            report
+                .outcome(Exit::Objective, format!("no session is slow: only one in {ONE_IN} stops reading"));
+        }
         self.memory.begin();
         self.queues.begin();
         slow.iter().for_each(|session| driver.fleet.pause_reading(*session));
