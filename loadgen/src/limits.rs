@@ -139,3 +139,22 @@ pub(crate) const CLUSTER_COUNTS: RangeInclusive<u64> = 1..=1_000_000;
 
 /// Each cost in a capacity claim. The largest is the size of a node's state, in bytes.
 pub(crate) const COSTS: RangeInclusive<f64> = 0.0..=1e15;
+
+/// A claim is unfit to plan with if it saturated the cluster for less than this many seconds: it may have seen no merge.
+pub(crate) const FIT_SATURATION_S_MIN: f64 = 60.0;
+
+/// The same for each trial at a fixed rate. A shorter one may miss the flushes, and with them the high percentiles.
+pub(crate) const FIT_TRIAL_S_MIN: f64 = 10.0;
+
+/// Numbers of sessions or users on the command line. Their sums and products then fit into 64 bits.
+pub(crate) const COUNTS: RangeInclusive<usize> = 1..=1_000_000_000;
+
+/// Least memory that the generator takes for a session or a channel, and for a session over QUIC.
+pub(crate) const SESSION_BYTES_MIN: u64 = 500;
+pub(crate) const QUIC_SESSION_BYTES_MIN: u64 = 4_000;
+
+/// Number of copies of a message with `--dup`. All of them are queued at once.
+pub(crate) const COPIES_MAX: u32 = 1000;
+
+/// Longest time of a part of a run: ten years. The clock counts nanoseconds in 64 bits, which last for 584.
+pub(crate) const TIME_MAX: Duration = Duration::from_secs(10 * 365 * 24 * 3600);

@@ -201,15 +201,20 @@ pub(crate) struct Connections {
     pub(crate) connect_s: f64,
 }
 
+/// Says which of the server and the generator are quick builds, if any.
+pub(crate) fn quick_builds(is_server_quick: bool) -> Option<&'static str> {
+    match (is_server_quick, throng_runtime::build::IS_QUICK) {
+        (true, true) => Some("the server and the generator are quick builds"),
+        (true, false) => Some("the server is a quick build"),
+        (false, true) => Some("the generator is a quick build"),
+        (false, false) => None,
+    }
+}
+
 /// Warns, once per process, if the server or the generator is a quick build.
 pub(crate) fn warn_of_quick_builds(is_server_quick: bool) {
     static WARNING: std::sync::Once = std::sync::Once::new();
-    let subject = match (is_server_quick, throng_runtime::build::IS_QUICK) {
-        (true, true) => "the server and the generator are quick builds",
-        (true, false) => "the server is a quick build",
-        (false, true) => "the generator is a quick build",
-        (false, false) => return,
-    };
+    let Some(subject) = quick_builds(is_server_quick) else { return };
     WARNING.call_once(|| {
         throng_runtime::outln!("warning: {subject}, so do not plan with these figures; build with --release");
     });

@@ -4,6 +4,7 @@ use std::path::Path;
 use std::process::Command;
 
 use serde::{Deserialize, Serialize};
+use throng_runtime::outln;
 
 use super::costs::{Cluster, Costs};
 use super::knee::Limit;
@@ -68,6 +69,14 @@ pub(super) struct Search {
     pub(super) unix_seconds: u64,
     /// SHA-256 of the interval log of the run at the claimed rate.
     pub(super) hlog_sha256: String,
+}
+
+impl Claim {
+    pub(super) fn warn_if_unfit(&self) {
+        if !self.unfit.is_empty() {
+            outln!("warning: do not plan with this claim: {}", self.unfit.join("; "));
+        }
+    }
 }
 
 impl Record {

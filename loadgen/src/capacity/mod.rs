@@ -17,6 +17,7 @@ mod rules;
 mod search;
 mod sustained;
 mod trial;
+mod unfit;
 pub(crate) mod units;
 mod verify;
 

@@ -5,7 +5,7 @@ use std::time::{Duration, UNIX_EPOCH};
 
 use serde::Serialize;
 use serde_json::json;
-use throng_runtime::{errln, out, outln};
+use throng_runtime::{errln, out, outln, text};
 
 use super::claim::{self, Claim, Record, SCHEMA, Search};
 use super::cli::{DRAIN, SearchArgs};
@@ -14,6 +14,7 @@ use super::knee::{Knee, Limit, Purpose, Rules, Step};
 use super::machine::Machine;
 use super::sustained::Sustained;
 use super::trial::{self, Trial};
+use super::unfit;
 use super::units::number;
 use crate::exit::{Exit, Failure};
 use crate::hlog::{self, Interval};
@@ -28,6 +29,9 @@ const TRIALS_MAX: u32 = 50;
 /// Everything that was measured so far.
 #[derive(Serialize)]
 struct Progress {
+    /// Why the search has ended without a claim, in the words of a report. It is `unfinished` until then.
+    outcome: &'static str,
+    reason: Option<String>,
     trials: Vec<Trial>,
     /// The file that has them until the search has ended.
     #[serde(skip)]
@@ -62,13 +66,13 @@ pub(super) fn run(args: &SearchArgs) -> Result<Exit, Failure> {
     output::check(&[("--out", &Some(args.out.clone())), ("the file of trials", &Some(partial.clone()))])?;
     outln!("Searching with profile {} and {} sessions: {}", profile.name, profile.sessions, args.slo);
     outln!("Warming up for {:?}, and then saturating the cluster for {:?}.\n", args.warmup, args.saturate);
-    let mut progress = Progress { trials: Vec::new(), path: partial, hlog: Vec::new() };
+    let mut progress =
+        Progress { outcome: "unfinished", reason: None, trials: Vec::new(), path: partial, hlog: Vec::new() };
     let result = Trials::with(&run, &workload, |trials| measure(args, profile, trials, &mut progress))
         .and_then(|record| write(&args.out, &record, &progress.hlog));
-    if result.is_ok() {
-        let _ = std::fs::remove_file(&progress.path);
-    } else if !progress.trials.is_empty() {
-        errln!("No claim was written. The trials so far are in {}.", progress.path.display());
+    match &result {
+        Ok(()) => drop(std::fs::remove_file(&progress.path)),
+        Err(failure) => progress.fail(failure),
     }
     result.map(|()| Exit::Passed)
 }
@@ -148,7 +152,7 @@ fn measure(
             duration_seconds: args.duration.as_secs_f64(),
             warmup_seconds: args.warmup.as_secs_f64(),
             seed: args.seed,
-            unfit: Vec::new(),
+            unfit: unfit::reasons(&report, &sustained, limit, args.duration.as_secs_f64()),
         },
         search: Search {
             knee_per_second: knee,
@@ -203,12 +207,29 @@ fn summarize(Record { claim, search, sustained, costs, .. }: &Record) {
             outln!("CPU time:  not measured; `plan` needs a search with --ops for every node and gateway")
         }
     }
+    claim.warn_if_unfit();
 }
 
 impl Progress {
     fn add(&mut self, trial: Trial) -> Result<(), Failure> {
         outln!("{}", trial.row());
         self.trials.push(trial);
+        self.save()
+    }
+
+    /// Records why the search has ended. One without trials keeps the file of an earlier search.
+    fn fail(&mut self, failure: &Failure) {
+        if self.trials.is_empty() && (failure.exit != Exit::Interrupted || self.path.exists()) {
+            return;
+        }
+        self.outcome = failure.exit.as_str();
+        self.reason = Some(text::without_passwords(&failure.text));
+        // If this fails, the file still says that the search is unfinished.
+        let _ = self.save();
+        errln!("No claim was written. The trials so far are in {}.", self.path.display());
+    }
+
+    fn save(&self) -> Result<(), Failure> {
         replace(&self.path, toml::to_string(self).expect("plain fields always serialize").as_bytes())
     }
 }

@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use throng_runtime::outln;
 
 use super::costs::{cpu_seconds, is_merging};
 use super::knee::Limit;
@@ -24,9 +23,12 @@ const REST: Duration = Duration::from_secs(3);
 pub(super) struct Sustained {
     pub(super) messages_per_second: u64,
     pub(super) limit: Limit,
-    duration_seconds: f64,
+    pub(super) duration_seconds: f64,
     /// CPU time of the work that the nodes did only after the sending, such as merges. The rate is reduced by its share.
     pub(super) deferred_cpu_seconds: f64,
+    /// Whether the wait for that work ended before the nodes were quiet. The claim keeps this in `unfit`.
+    #[serde(skip)]
+    pub(super) is_still_busy: bool,
 }
 
 impl Sustained {
@@ -48,8 +50,9 @@ impl Sustained {
         };
         let report = json!(report);
         let mut deferred_s = 0.0;
+        let mut is_still_busy = false;
         if let Some(used_s) = cpu_seconds(&report).filter(|used_s| *used_s > 0.0 && limit == Limit::Cluster) {
-            deferred_s = deferred(used_s, duration, || Ok(json!(trials.rest(REST)?)))?;
+            (deferred_s, is_still_busy) = deferred(used_s, duration, || Ok(json!(trials.rest(REST)?)))?;
             rate *= used_s / (used_s + deferred_s);
         }
         let found = Self {
@@ -57,30 +60,30 @@ impl Sustained {
             limit,
             duration_seconds: duration.as_secs_f64(),
             deferred_cpu_seconds: (deferred_s * 10.0).round() / 10.0,
+            is_still_busy,
         };
         Ok((found, report))
     }
 }
 
 /// Adds up the CPU time of rests until the nodes are quiet, for at most as long as they were saturated. Merges pause, so this
-/// may take minutes; the time that quiet nodes would have used meanwhile does not count.
+/// may take minutes; the time that quiet nodes would have used meanwhile does not count. Also returns whether they are still busy.
 fn deferred(
     used_s: f64,
     duration: Duration,
     mut rest: impl FnMut() -> Result<Value, Failure>,
-) -> Result<f64, Failure> {
+) -> Result<(f64, bool), Failure> {
     let rests = duration.div_duration_f64(REST);
     let mut sum_s = 0.0;
     for busy_rests in 0..rests as u32 {
         let report = rest()?;
         let rest_s = cpu_seconds(&report).unwrap_or(0.0);
         if rest_s < QUIET * used_s / rests && !is_merging(&report) {
-            return Ok(f64::max(0.0, sum_s - f64::from(busy_rests) * rest_s));
+            return Ok((f64::max(0.0, sum_s - f64::from(busy_rests) * rest_s), false));
         }
         sum_s += rest_s;
     }
-    outln!("warning: the nodes are still busy, so the sustained rate may be lower than shown");
-    Ok(sum_s)
+    Ok((sum_s, true))
 }
 
 #[cfg(test)]
@@ -95,7 +98,7 @@ mod tests {
                 "after": { "resources": { "cpu_seconds": cpu_s, "is_merging": number < merging } },
             }] } })
         });
-        deferred(40.0, REST * 10, || Ok(reports.next().expect("a cycle"))).expect("no rest fails")
+        deferred(40.0, REST * 10, || Ok(reports.next().expect("a cycle"))).expect("no rest fails").0
     }
 
     #[test]

@@ -96,6 +96,9 @@ impl Trial {
 /// due, and not with the mean rate, so the random gaps of the schedule do not matter.
 fn shortfall(phase: &Value) -> Option<String> {
     let due = phase["ack"]["corrected"]["count"].as_f64()?;
+    if due < 1.0 {
+        return Some("no message was sent in the measured time".into());
+    }
     let acked = phase["acked_per_s"].as_f64()? * phase["measured_s"].as_f64()?;
     (acked < due * CARRIED_MIN && due - acked > IN_FLIGHT_MAX)
         .then(|| format!("the cluster carried only {:.0} % of the rate", (100.0 * acked / due).floor()))
@@ -141,5 +144,6 @@ mod tests {
             [TrialResult::Missed, TrialResult::Missed, TrialResult::Met]
         );
         assert_eq!(verdict(50, 3), TrialResult::Met, "too few sends to tell");
+        assert_eq!(verdict(0, 0), TrialResult::Missed, "nothing was measured");
     }
 }

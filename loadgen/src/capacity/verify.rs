@@ -34,6 +34,7 @@ pub(super) fn run(args: &VerifyArgs) -> Result<Exit, Failure> {
         number(rate as f64),
         claim.sessions
     );
+    claim.warn_if_unfit();
     outln!("Objectives: {}\n\n{}", claim.objectives, trial::head());
     let mut verdicts = Vec::new();
     let (exit, trial, report) = Trials::with(&run, &workload, |trials| {
