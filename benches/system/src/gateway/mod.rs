@@ -11,6 +11,7 @@ mod peers;
 mod pressure;
 mod servers;
 mod sessions;
+mod transports;
 
 use std::path::PathBuf;
 
@@ -117,6 +118,12 @@ const ROWS: &[Row] = &[
         what: "10,000 sessions reconnect at once: CPU time with presence / without, changes that others see",
         bar: "≤ 1.1 ×, 0",
         run: sessions::unseen_storm,
+    },
+    Row {
+        name: "transports",
+        what: "the costs for `plan`: CPU time of a heartbeat and of a connect, and bytes per session",
+        bar: "no session is lost",
+        run: transports::run,
     },
 ];
 
