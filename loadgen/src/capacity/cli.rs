@@ -148,9 +148,15 @@ pub(crate) struct PlanArgs {
     /// Plan for nodes without a search index.
     #[arg(long)]
     pub(super) no_search: bool,
-    /// The setting `limits.heartbeat_ms` of the planned gateways.
-    #[arg(long, default_value_t = 5_000, value_parser = clap::value_parser!(u32).range(100..), value_name = "N")]
-    pub(super) heartbeat_ms: u32,
+    /// Transports with their shares, such as quic=7,wss=3. Default: those of the profile, or else the measured ones.
+    #[arg(long, value_delimiter = ',', value_name = "NAME[=WEIGHT]")]
+    pub(super) transport: Vec<String>,
+    /// Mean time for which a session stays connected, such as 5m. Default: `[churn]` of the profile, or else forever.
+    #[arg(long, value_parser = session_life, value_name = "TIME")]
+    pub(super) session_life: Option<Duration>,
+    /// The setting `limits.heartbeat_ms` of the planned gateways. Default: the interval grows with a gateway's sessions.
+    #[arg(long, value_parser = value_parser!(u32).range(100..), value_name = "N")]
+    pub(super) heartbeat_ms: Option<u32>,
     /// Cores of each node. Default: as measured.
     #[arg(long, value_parser = count, value_name = "N")]
     pub(super) cores: Option<u64>,
@@ -184,6 +190,15 @@ pub(crate) struct PlanArgs {
     /// Share of CPU time, memory and disk that stays free. A node refuses new clients above 70 % of its memory.
     #[arg(long, default_value = "30%", value_parser = percent, value_name = "PERCENT")]
     pub(super) headroom: f64,
+    /// Write the plan to this file as JSON. Without a file, print the JSON instead of the text.
+    #[arg(long, value_name = "FILE")]
+    pub(super) json: Option<Option<PathBuf>>,
+}
+
+fn session_life(text: &str) -> anyhow::Result<Duration> {
+    let life = duration(text)?;
+    anyhow::ensure!(!life.is_zero(), "expected a time above zero");
+    Ok(life)
 }
 
 /// Options of `doctor`.

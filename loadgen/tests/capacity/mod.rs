@@ -1,5 +1,7 @@
 //! `search`, `verify`, `plan` and `doctor`.
 
+mod plan;
+
 use std::fs;
 
 use super::rig::{Node, Process, wait};
@@ -162,7 +164,7 @@ fn a_plan_shows_its_formulas_and_its_limits() {
     assert_eq!(exit, 0, "{text}");
     assert_contains(&text, &["694,444/s = 60,000,000,000 messages a day / 86,400 s", "one zone lost"]);
     assert_contains(&text, &["This is an extrapolation", "exceeded", "250/s at the limit"]);
-    assert_contains(&text, &["217 cores = 83,333,333 sessions × 13 µs / 5 s", "+ 217 for heartbeats"]);
+    assert_contains(&text, &["83,333,333 sessions / (0.8 × ", "for connections"]);
     for (options, words) in [
         (&["--from", claim, "--memory", "100MB"][..], "is too little"),
         (&["--heartbeat-ms", "0"], "--heartbeat-ms"),

@@ -1,5 +1,7 @@
 //! Compares a plan with the limits that do not decide its number of nodes.
 
+use serde::Serialize;
+
 use super::sizing::{Inputs, Plan, rate};
 use crate::capacity::units::{bytes, number, prefixed};
 
@@ -23,35 +25,91 @@ const SCRUB_BYTES_PER_SECOND: f64 = 20e6;
 const DATABASE_WRITES_MAX: f64 = 10_000.0;
 
 /// A need of the plan, and its limit.
+#[derive(Serialize)]
 pub(super) struct Ceiling {
     pub(super) name: &'static str,
-    pub(super) need: String,
-    pub(super) limit: String,
+    pub(super) need: f64,
+    pub(super) limit: f64,
     /// The need divided by the limit.
     pub(super) used: f64,
+    /// The settings or options that help if it is exceeded.
+    pub(super) remedy: &'static str,
+    /// Formats the need and the limit with their unit.
+    #[serde(skip)]
+    pub(super) write: fn(f64) -> String,
+}
+
+impl Ceiling {
+    pub(super) fn is_exceeded(&self) -> bool {
+        self.used > 1.0
+    }
 }
 
 /// Returns the tightest first.
 pub(super) fn of(inputs: &Inputs, plan: &Plan) -> Vec<Ceiling> {
-    let row = |name, need: f64, limit: f64, write: fn(f64) -> String| Ceiling {
+    let row = |name, need: f64, limit: f64, write: fn(f64) -> String, remedy| Ceiling {
         name,
-        need: write(need),
-        limit: write(limit),
+        need,
+        limit,
         used: need / limit,
+        remedy,
+        write,
     };
     // A gateway process has a loop per core for TCP and one for QUIC.
     let state = plan.history_bytes / plan.nodes;
     let links = plan.gateways * inputs.cores * 2.0;
     let copies = plan.peak_rate * inputs.habits.presence * links / plan.nodes;
     let mut all = vec![
-        row("nodes of a cluster", plan.nodes, NODES_MAX, number),
-        row("shards of a cluster", plan.shards, throng_wire::ids::SLOTS.into(), number),
-        row("gateway links per node", links, GATEWAY_LINKS_MAX, number),
-        row("presence per node", copies, PRESENCE_COPIES_MAX, rate),
-        row("state in open files", state, OPEN_BYTES_MAX, bytes),
-        row("indexes in the cache", state * INDEX_SHARE, inputs.cache_bytes / 4.0, bytes),
-        row("weekly scrub", state / SCRUB_SECONDS, SCRUB_BYTES_PER_SECOND, |it| prefixed(it, "B/s")),
-        row("writes of PostgreSQL", plan.peak_rate * inputs.habits.renewals, DATABASE_WRITES_MAX, rate),
+        row(
+            "nodes of a cluster",
+            plan.nodes,
+            NODES_MAX,
+            number,
+            "plan with more --cores, a larger --disk or less --retention",
+        ),
+        row(
+            "shards of a cluster",
+            plan.shards,
+            throng_wire::ids::SLOTS.into(),
+            number,
+            "plan with less --retention",
+        ),
+        row(
+            "gateway links per node",
+            links,
+            GATEWAY_LINKS_MAX,
+            number,
+            "set `loops` and `quic_loops` below the number of cores",
+        ),
+        row(
+            "presence per node",
+            copies,
+            PRESENCE_COPIES_MAX,
+            rate,
+            "set `loops` and `quic_loops` below the number of cores",
+        ),
+        row("state in open files", state, OPEN_BYTES_MAX, bytes, "plan with a smaller --disk"),
+        row(
+            "indexes in the cache",
+            state * INDEX_SHARE,
+            inputs.cache_bytes / 4.0,
+            bytes,
+            "plan with a larger --cache or a smaller --disk",
+        ),
+        row(
+            "weekly scrub",
+            state / SCRUB_SECONDS,
+            SCRUB_BYTES_PER_SECOND,
+            |it| prefixed(it, "B/s"),
+            "raise `scrub.mb_per_second`, or plan with a smaller --disk",
+        ),
+        row(
+            "writes of PostgreSQL",
+            plan.peak_rate * inputs.habits.renewals,
+            DATABASE_WRITES_MAX,
+            rate,
+            "issue tokens from your own backend, with `[[tokens.issuers]]`",
+        ),
     ];
     all.sort_by(|a, b| b.used.total_cmp(&a.used));
     all

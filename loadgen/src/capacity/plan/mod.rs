@@ -1,24 +1,32 @@
 //! `plan`: extrapolates the costs of a claim to a number of users.
 
+mod caveats;
 mod ceilings;
+mod connections;
+mod report;
 mod services;
 mod sizing;
 #[cfg(test)]
 mod tests;
+mod transports;
 mod work;
 
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-use throng_runtime::outln;
+use throng_runtime::out;
 
 use super::claim::Record;
 use super::cli::PlanArgs;
 use super::knee::Limit;
-use super::units::{bytes, number, prefixed};
 use crate::exit::{Exit, Failure};
+use crate::limits::TRANSPORT_WEIGHTS;
+use crate::options::weighted;
+use crate::output;
 use crate::profile::Profile;
-use ceilings::Ceiling;
-use sizing::{Habits, Inputs, Line, Plan, Size};
+use report::Report;
+use sizing::{Habits, Inputs, Plan, Size};
+use transports::{SessionCosts, Shares};
 use work::Work;
 
 /// `LOOPS_MAX` of a node.
@@ -27,62 +35,100 @@ const LOOPS_MAX: u64 = 16;
 /// The memory of a general-purpose machine for each of its cores, in bytes.
 const MEMORY_PER_CORE: u64 = 4_000_000_000;
 
-/// The most shards that were measured (benches/results/cost-curve.json).
-const SHARDS_MEASURED: f64 = 1_024.0;
+/// A claim that has a cluster and costs.
+struct Measurement {
+    record: Record,
+    /// Where it is from.
+    source: String,
+    cpu_seconds_per_message: f64,
+}
 
 pub(super) fn run(args: &PlanArgs) -> Result<Exit, Failure> {
-    let (record, source) = median_claim(&args.from)?;
-    let inputs = inputs(args, &record)?;
+    let claims = claims(&args.from)?;
+    let Measurement { record, source, .. } = &claims[claims.len() / 2];
+    let inputs = inputs(args, record)?;
     let plan = Plan::of(&inputs).map_err(Failure::usage)?;
-    let nodes = number(plan.nodes);
-    let cores = number(inputs.cores);
-    let memory = bytes(inputs.memory_bytes);
-    let disk = bytes(plan.disk_bytes);
-    let shards = number(plan.shards);
-    outln!(
-        "Plan for profile {}: {nodes} × {cores} cores, {memory} of memory, {disk} of disk; {shards} shards\n",
-        args.profile.as_ref().unwrap_or(&record.profile.name)
-    );
-    for Line { name, value, formula } in &plan.lines {
-        outln!("{name:<16} {value:>15} = {formula}");
+    // Every claim takes part in choosing the median.
+    let unfit = claims.iter().flat_map(|Measurement { record, source, .. }| {
+        record.claim.unfit.iter().map(move |why| format!("{source} is unfit to plan with: {why}"))
+    });
+    let profile = args.profile.as_ref().unwrap_or(&record.profile.name);
+    let caveats = caveats::of(record, source, &inputs, &plan);
+    let report = Report::new(profile, &inputs, &plan, unfit.collect(), caveats);
+    match &args.json {
+        None => report.show(&inputs, &plan),
+        Some(None) => out!("{}", output::json(&report)),
+        Some(file) => {
+            output::write("--json", file, |path| std::fs::write(path, output::json(&report)))?;
+            report.show(&inputs, &plan);
+        }
     }
-    show_nodes(&inputs, &plan);
-    outln!("\n{:<24}{:>15}{:>13}{:>11}", "what breaks first", "need", "limit", "used");
-    for Ceiling { name, need, limit, used } in ceilings::of(&inputs, &plan) {
-        let verdict = if used > 1.0 { "  exceeded" } else { "" };
-        outln!("{name:<24}{need:>15}{limit:>13}{:>9} %{verdict}", number((100.0 * used).round()));
-    }
-    show_caveats(&record, &source, &inputs, &plan);
     Ok(Exit::Passed)
 }
 
-/// Returns the claim with the median CPU time, and where it is from. It has a cluster and costs.
-fn median_claim(given: &[PathBuf]) -> Result<(Record, String), Failure> {
+/// Returns at least one claim, in the order of their CPU times.
+fn claims(given: &[PathBuf]) -> Result<Vec<Measurement>, Failure> {
     let default = [PathBuf::from("capacity.toml")];
     if given.is_empty() && !default[0].exists() {
-        return Ok((Record::built_in()?, "the built-in claim".into()));
+        return Ok(vec![Measurement::new(Record::built_in()?, "the built-in claim".into())?]);
     }
     let mut claims = Vec::new();
     for path in if given.is_empty() { &default } else { given } {
-        let record = Record::read(path)?;
-        let source = path.display().to_string();
+        claims.push(Measurement::new(Record::read(path)?, path.display().to_string())?);
+    }
+    claims.sort_by(|one, other| one.cpu_seconds_per_message.total_cmp(&other.cpu_seconds_per_message));
+    Ok(claims)
+}
+
+impl Measurement {
+    fn new(record: Record, source: String) -> Result<Self, Failure> {
         let Some(costs) = record.costs.as_ref().filter(|_| record.cluster.is_some()) else {
             let advice = "repeat the search with --ops for every node and gateway";
             return Err(Failure::usage(format!("{source}: it has no costs; {advice}")));
         };
-        claims.push((costs.cpu_seconds_per_message, (record, source)));
+        Ok(Self { cpu_seconds_per_message: costs.cpu_seconds_per_message, record, source })
     }
-    claims.sort_by(|one, other| one.0.total_cmp(&other.0));
-    Ok(claims.swap_remove(claims.len() / 2).1)
+}
+
+/// The profile of the plan, with the transports that the options name, or else its own, or else the measured ones.
+fn profile(args: &PlanArgs, measured: &Profile) -> Result<Profile, Failure> {
+    let given = args.profile.as_deref().map(|name| Profile::load(name, None, None)).transpose()?;
+    let mut profile = given.unwrap_or_else(|| measured.clone());
+    if !args.transport.is_empty() {
+        profile.transports = weights("--transport", &args.transport)?;
+        profile.check().map_err(|why| Failure::usage(format!("--transport: {why}")))?;
+    } else if profile.transports.is_empty() {
+        profile.transports.clone_from(&measured.transports);
+    }
+    Ok(profile)
+}
+
+/// Adds up the weights of each transport. A claim repeats a name according to its weight.
+fn weights(source: &str, entries: &[String]) -> Result<BTreeMap<String, u16>, Failure> {
+    let mut sums = BTreeMap::<String, u16>::new();
+    for entry in entries {
+        let (name, weight) = weighted(source, entry, TRANSPORT_WEIGHTS).map_err(Failure::usage)?;
+        let sum = sums.entry(name.to_owned()).or_default();
+        *sum = sum.saturating_add(weight);
+    }
+    Ok(sums)
+}
+
+fn shares(profile: &Profile) -> Shares {
+    profile.transport_shares().into_iter().map(|(name, share)| (name.to_owned(), share)).collect()
 }
 
 fn inputs(args: &PlanArgs, record: &Record) -> Result<Inputs, Failure> {
     let (cluster, mut costs) =
         record.cluster.clone().zip(record.costs.clone()).expect("the claim was checked");
-    let given = args.profile.as_deref().map(|name| Profile::load(name, None, None)).transpose()?;
-    let profile = given.as_ref().unwrap_or(&record.profile);
-    let measured_work = Work::of(&record.profile);
-    let work = Work::of(profile);
+    let measured = Profile {
+        transports: weights("claim.transports", &record.claim.transports)?,
+        ..record.profile.clone()
+    };
+    let profile = profile(args, &measured)?;
+    let transports = shares(&profile);
+    let measured_work = Work::of(&measured);
+    let work = Work::of(&profile);
     work.scale(&measured_work, &mut costs);
     let replicas = args.replicas.unwrap_or(cluster.replicas) as f64;
     costs.peer_bytes_per_message *= replicas / cluster.replicas as f64;
@@ -99,7 +145,14 @@ fn inputs(args: &PlanArgs, record: &Record) -> Result<Inputs, Failure> {
             peak_factor: profile.peak_factor,
             renewals: profile.activity.renewals,
             presence: profile.activity.presence,
+            connects_per_second: args
+                .session_life
+                .map_or(profile.connects_per_session_second(), |life| 1.0 / life.as_secs_f64()),
         },
+        session: SessionCosts::of(&transports),
+        measured_session: SessionCosts::of(&shares(&measured)),
+        slowness: transports::slowness(record, costs.cpu_seconds_per_message),
+        transports,
         measured_rate: sustained,
         highest_rate: (record.sustained.limit == Limit::Cluster).then_some(sustained),
         measured_work,
@@ -111,7 +164,7 @@ fn inputs(args: &PlanArgs, record: &Record) -> Result<Inputs, Failure> {
         disk_bytes: args.disk.map(|bytes| bytes as f64),
         file_share: args.file_share,
         file_bytes: args.file_size as f64,
-        heartbeat_seconds: f64::from(args.heartbeat_ms) / 1e3,
+        heartbeat_seconds: args.heartbeat_ms.map(|millis| f64::from(millis) / 1e3),
         has_search: !args.no_search,
         was_text_measured: record.profile.text.is_some(),
         replicas,
@@ -121,72 +174,4 @@ fn inputs(args: &PlanArgs, record: &Record) -> Result<Inputs, Failure> {
         costs,
         cluster,
     })
-}
-
-/// Shows the load of one node, normally and with a zone lost.
-fn show_nodes(inputs: &Inputs, plan: &Plan) {
-    let mut cases = vec![("all zones", plan.nodes)];
-    if inputs.zones > 1.0 {
-        cases.push(("one zone lost", plan.nodes - plan.nodes / inputs.zones));
-    }
-    let head = ["nodes", "sessions", "usable CPU", "memory", "network in", "network out"].map(str::to_owned);
-    let row = |name: &str, cells: [String; 6]| {
-        outln!("{name:<20}{}", cells.map(|cell| format!("{cell:>13}")).concat())
-    };
-    outln!("");
-    row("per node at the peak", head);
-    for (name, nodes) in cases {
-        let cpu = format!("{:.0} %", 100.0 * plan.cores / nodes / plan.usable_cores);
-        let memory = bytes(plan.base_bytes + plan.session_bytes / nodes);
-        let [inward, outward] = [plan.bits_in, plan.bits_out].map(|bits| prefixed(bits / nodes, "bit/s"));
-        row(name, [number(nodes), number((plan.sessions / nodes).ceil()), cpu, memory, inward, outward]);
-    }
-}
-
-fn show_caveats(record: &Record, source: &str, inputs: &Inputs, plan: &Plan) {
-    let claim = &record.claim;
-    let cluster = &inputs.cluster;
-    let rate = inputs.measured_rate;
-    let sessions = claim.sessions as f64;
-    let more_rate = number(plan.peak_rate / rate);
-    let more_sessions = number(plan.sessions / sessions);
-    outln!(
-        "\nThis is an extrapolation to {more_rate} times the measured rate and {more_sessions} times the sessions."
-    );
-    outln!(
-        "- Measured in {source}: {}/s and {} sessions on {} nodes.",
-        number(rate),
-        number(sessions),
-        cluster.nodes
-    );
-    let transports = claim.transports.join(" and ");
-    let reads = number(record.profile.read_ratio);
-    outln!("- That was with {transports} and a read ratio of {reads}. The plan assumes an even load.");
-    outln!(
-        "- Not included: backups, calls and packet headers. Queries, merges, gateways, PostgreSQL and files rest on assumptions."
-    );
-    outln!(
-        "- Before you buy machines, run `search` on three of them. docs/operate/capacity.md lists the assumptions."
-    );
-    if record.profile.past.is_none() {
-        outln!("- The measured users had no past, so their chats were in memory. Real ones cost more.");
-    }
-    if plan.shards > SHARDS_MEASURED {
-        outln!("- No cluster with more than {} shards has been measured.", number(SHARDS_MEASURED));
-    }
-    if inputs.highest_rate.is_none() {
-        outln!(
-            "- The search did not reach the limit of the cluster, so only CPU time and memory decide the nodes."
-        );
-    }
-    if inputs.work != inputs.measured_work {
-        outln!("- The mix differs from the measured one, so its costs come from a model.");
-    }
-    let replicas = inputs.replicas as u64;
-    if inputs.zones > 1.0 && replicas.div_ceil(inputs.zones as u64) * 2 >= replicas {
-        outln!(
-            "- With {replicas} replicas in {} zones, shards lose their majority with a zone.",
-            inputs.zones
-        );
-    }
 }

@@ -7,7 +7,7 @@ use crate::capacity::units::{bytes, number, prefixed};
 /// Sessions of one gateway process (benches/results/million.json).
 const GATEWAY_SESSIONS: f64 = 1e6;
 
-/// Sessions with TLS that one core accepts per second, as the default of `limits.connects_per_second` assumes.
+/// The most sessions that one core accepts per second: the strict default of `limits.connects_per_second`.
 const CONNECTS_PER_CORE: f64 = 3_000.0;
 
 /// Bytes in PostgreSQL for an account and for each of its logins, with indexes. These are assumptions.
@@ -27,10 +27,10 @@ impl Plan {
         let peak = self.peak_rate;
         let habits = inputs.habits;
         let zones_left = (inputs.zones - 1.0).max(1.0);
-        let for_messages = self.cores - self.heartbeat_cores;
-        let busy = for_messages * GATEWAY_CPU_SHARE + self.heartbeat_cores;
-        let numbers = [for_messages, GATEWAY_CPU_SHARE, self.heartbeat_cores].map(number);
-        self.note("CPU of gateways", cores(busy), "{} for messages × {} + {} for heartbeats", &numbers);
+        let for_messages = self.cores - self.connection_cores;
+        let busy = for_messages * GATEWAY_CPU_SHARE + self.connection_cores;
+        let numbers = [for_messages, GATEWAY_CPU_SHARE, self.connection_cores].map(number);
+        self.note("CPU of gateways", cores(busy), "{} for messages × {} + {} for connections", &numbers);
         let needed = (sessions / GATEWAY_SESSIONS).max(busy / inputs.cores);
         let numbers = [sessions, GATEWAY_SESSIONS, busy, inputs.cores].map(number);
         self.note("full gateways", number(needed), "max({} sessions / {}, {} cores / {} each)", &numbers);
@@ -40,8 +40,9 @@ impl Plan {
         self.note("gateways", number(self.gateways), formula, &numbers);
 
         let spare = self.gateways * zones_left / inputs.zones * inputs.cores - busy;
-        let seconds = sessions / inputs.zones / (spare * CONNECTS_PER_CORE);
-        let numbers = [sessions / inputs.zones, spare, CONNECTS_PER_CORE].map(number);
+        let per_core = CONNECTS_PER_CORE.min(1e6 / (inputs.session.connect_us * inputs.slowness));
+        let seconds = sessions / inputs.zones / (spare * per_core);
+        let numbers = [sessions / inputs.zones, spare, per_core].map(number);
         let formula = "{} sessions of a zone / ({} spare cores of gateways × {} connects/s)";
         self.note("reconnecting", format!("{} s", number(seconds)), formula, &numbers);
 

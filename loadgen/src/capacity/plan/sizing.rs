@@ -1,16 +1,18 @@
 //! The arithmetic of a plan. Every result is recorded with its formula and the numbers in it.
 
 use anyhow::bail;
+use serde::Serialize;
 
 use super::ceilings::NODES_MAX;
+use super::transports::{SessionCosts, Shares};
 use super::work::{GATEWAY_CPU_SHARE, Work, spread_cost};
 use crate::capacity::costs::{Cluster, Costs};
 use crate::capacity::units::{bytes, number, prefixed};
 
 const DAY_SECONDS: f64 = 86_400.0;
 
-/// CPU time of one heartbeat, in seconds (benches/results/million.json). A search has too few sessions to measure it.
-const HEARTBEAT_CPU_SECONDS: f64 = 13e-6;
+/// How often a plan is calculated again with the costs for its number of nodes. Two or three times are usual.
+const CORRECTIONS_MAX: usize = 10;
 
 /// Cores that a node can use for each router loop, unless the search saw more. The loops take about half of its CPU time.
 const CORES_PER_LOOP: f64 = 2.0;
@@ -57,6 +59,8 @@ pub(super) struct Habits {
     /// Renewed tokens and changes of presence per message.
     pub(super) renewals: f64,
     pub(super) presence: f64,
+    /// For each session that is connected.
+    pub(super) connects_per_second: f64,
 }
 
 /// The size of the service.
@@ -74,6 +78,12 @@ pub(super) struct Inputs {
     pub(super) costs: Costs,
     pub(super) measured_work: Work,
     pub(super) work: Work,
+    /// The planned transports, their costs, and those of the measured ones.
+    pub(super) transports: Shares,
+    pub(super) session: SessionCosts,
+    pub(super) measured_session: SessionCosts,
+    /// Converts the CPU time of sessions to the measured processor.
+    pub(super) slowness: f64,
     /// The cluster of the measurement, and its sustained rate.
     pub(super) cluster: Cluster,
     pub(super) measured_rate: f64,
@@ -89,7 +99,8 @@ pub(super) struct Inputs {
     /// The share of the messages that have a file, and its mean size.
     pub(super) file_share: f64,
     pub(super) file_bytes: f64,
-    pub(super) heartbeat_seconds: f64,
+    /// A fixed interval, instead of the one that grows with a gateway.
+    pub(super) heartbeat_seconds: Option<f64>,
     pub(super) has_search: bool,
     /// Whether the measured CPU time includes the indexing of texts.
     pub(super) was_text_measured: bool,
@@ -113,7 +124,7 @@ impl Inputs {
 }
 
 /// A result, and how it was calculated.
-#[derive(Debug)]
+#[derive(Debug, Serialize)]
 pub(super) struct Line {
     pub(super) name: &'static str,
     pub(super) value: String,
@@ -125,10 +136,12 @@ pub(super) struct Line {
 pub(super) struct Plan {
     pub(super) sessions: f64,
     pub(super) peak_rate: f64,
+    pub(super) heartbeat_rate: f64,
+    pub(super) connect_rate: f64,
     pub(super) messages_per_day: f64,
     pub(super) cores: f64,
-    /// The part of `cores` that answers heartbeats.
-    pub(super) heartbeat_cores: f64,
+    /// The part of `cores` for heartbeats, connects, and transports that cost more than the measured ones.
+    pub(super) connection_cores: f64,
     /// Cores of one node that count.
     pub(super) usable_cores: f64,
     pub(super) session_bytes: f64,
@@ -152,8 +165,16 @@ pub(super) struct Plan {
 impl Plan {
     /// Returns an error if a node has no memory left for sessions.
     pub(super) fn of(inputs: &Inputs) -> anyhow::Result<Self> {
-        // The cost depends on the number of nodes, but so little that one correction is enough.
-        Self::with_costs_for(inputs, Self::with_costs_for(inputs, inputs.cluster.nodes as f64)?.nodes)
+        // Messages and heartbeats cost more with more nodes, which may need more nodes again.
+        let mut plan = Self::with_costs_for(inputs, inputs.cluster.nodes as f64)?;
+        for _ in 0..CORRECTIONS_MAX {
+            let assumed = plan.nodes;
+            plan = Self::with_costs_for(inputs, assumed)?;
+            if plan.nodes <= assumed {
+                break;
+            }
+        }
+        Ok(plan)
     }
 
     fn with_costs_for(inputs: &Inputs, nodes: f64) -> anyhow::Result<Self> {
@@ -161,6 +182,7 @@ impl Plan {
         plan.demand(inputs.size, inputs.habits);
         plan.history(inputs);
         plan.cost(inputs, nodes);
+        plan.connections(inputs, nodes);
         let needed =
             plan.nodes_for_cpu(inputs).max(plan.nodes_for_rate(inputs)).max(plan.nodes_for_memory(inputs)?);
         let for_disk = plan.nodes_for_disk(inputs)?;
@@ -260,14 +282,9 @@ impl Plan {
 
     fn nodes_for_cpu(&mut self, inputs: &Inputs) -> f64 {
         let per_message = self.cost;
-        let interval = inputs.heartbeat_seconds;
-        self.heartbeat_cores = self.sessions * HEARTBEAT_CPU_SECONDS / interval;
-        let numbers = [self.sessions, HEARTBEAT_CPU_SECONDS * 1e6, interval].map(number);
-        self.note("heartbeats", cores(self.heartbeat_cores), "{} sessions × {} µs / {} s", &numbers);
-
-        self.cores = self.peak_rate * per_message + self.heartbeat_cores;
-        let numbers = [self.peak_rate, per_message * 1e6, self.heartbeat_cores].map(number);
-        self.note("CPU", cores(self.cores), "{}/s × {} µs + {} for heartbeats", &numbers);
+        self.cores = self.peak_rate * per_message + self.connection_cores;
+        let numbers = [self.peak_rate, per_message * 1e6, self.connection_cores].map(number);
+        self.note("CPU", cores(self.cores), "{}/s × {} µs + {} for connections", &numbers);
 
         let seen = inputs.cores_in_use();
         self.usable_cores = inputs.cores.min(seen.max(inputs.loops * CORES_PER_LOOP));
@@ -298,25 +315,22 @@ impl Plan {
             &[highest_rate, together, count, each, cost_factor].map(number),
         );
 
-        let needed = self.peak_rate / per_core + self.heartbeat_cores;
+        let needed = self.peak_rate / per_core + self.connection_cores;
         let nodes = (needed / (self.usable_cores * (1.0 - inputs.headroom))).ceil();
         let numbers =
-            [self.peak_rate, per_core, self.heartbeat_cores, self.usable_cores, inputs.headroom].map(number);
-        let formula = "⌈({}/s / {}/s per core + {} for heartbeats) / ({} usable × (1 − {} headroom))⌉";
+            [self.peak_rate, per_core, self.connection_cores, self.usable_cores, inputs.headroom].map(number);
+        let formula = "⌈({}/s / {}/s per core + {} for connections) / ({} usable × (1 − {} headroom))⌉";
         self.note("nodes for rate", number(nodes), formula, &numbers);
         nodes
     }
 
     fn nodes_for_memory(&mut self, inputs: &Inputs) -> anyhow::Result<f64> {
         let Costs { memory_bytes_per_session, memory_bytes_per_node, .. } = inputs.costs;
-        self.session_bytes = self.sessions * memory_bytes_per_session;
-        let numbers = [number(self.sessions), bytes(memory_bytes_per_session)];
-        self.note(
-            "session memory",
-            bytes(self.session_bytes),
-            "{} sessions × {}, sockets included",
-            &numbers,
-        );
+        let other = (memory_bytes_per_session - inputs.measured_session.bytes).max(0.0);
+        self.session_bytes = self.sessions * (inputs.session.bytes + other);
+        let numbers = [number(self.sessions), bytes(inputs.session.bytes), bytes(other)];
+        let formula = "{} sessions × ({} for the connection + {} more that were measured)";
+        self.note("session memory", bytes(self.session_bytes), formula, &numbers);
 
         // The measured memory contains caches already.
         self.base_bytes = memory_bytes_per_node.max(inputs.cache_bytes + WRITE_BUFFERS_BYTES);

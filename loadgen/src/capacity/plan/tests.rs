@@ -1,8 +1,11 @@
 //! Plans whose results were calculated by hand.
 
 use super::sizing::{Habits, Inputs, Plan, Size};
+use super::transports::{ROUTER_CONNECT_US, SessionCosts, Shares};
 use super::work::Work;
 use crate::capacity::costs::{Cluster, Costs};
+
+const SESSION: SessionCosts = SessionCosts { heartbeat_us: 10.0, connect_us: 200.0, bytes: 4000.0 };
 
 fn inputs(size: Size) -> Inputs {
     let work = Work { body_bytes: 330.0, ..Work::default() };
@@ -10,6 +13,10 @@ fn inputs(size: Size) -> Inputs {
         size,
         work,
         measured_work: work,
+        transports: Shares::new(),
+        session: SESSION,
+        measured_session: SESSION,
+        slowness: 1.0,
         cache_bytes: 167e6,
         replicas: 3.0,
         habits: Habits {
@@ -19,6 +26,7 @@ fn inputs(size: Size) -> Inputs {
             peak_factor: 2.0,
             renewals: 0.1,
             presence: 0.1,
+            connects_per_second: 0.0,
         },
         costs: Costs {
             cpu_seconds_per_message: 200e-6,
@@ -47,7 +55,7 @@ fn inputs(size: Size) -> Inputs {
         disk_bytes: None,
         file_share: 0.05,
         file_bytes: 200e3,
-        heartbeat_seconds: 32.5, // 0.4 cores for a million sessions
+        heartbeat_seconds: Some(31.25), // 0.4 cores for a million sessions
         has_search: false,
         was_text_measured: false,
         zones: 3.0,
@@ -135,9 +143,48 @@ fn a_limit_with_idle_cores_needs_more_nodes_than_the_cpu_time() {
 
 #[test]
 fn gateways_answer_all_heartbeats() {
-    // Heartbeats take 13 cores and messages 1.5. Two zones of two gateways have 16 at half of their cores.
-    let inputs = Inputs { heartbeat_seconds: 1.0, ..inputs(Size::Users(2e6)) };
+    // Heartbeats take 12.5 cores and messages 1.5. Two zones of two gateways have 16 at half of their cores.
+    let inputs = Inputs { heartbeat_seconds: Some(1.0), ..inputs(Size::Users(2e6)) };
     assert_eq!(Plan::of(&inputs).expect("possible").gateways, 6.0);
+}
+
+#[test]
+fn the_default_heartbeat_depends_on_the_sessions_of_a_node() {
+    let rate = |users: f64, connects_per_second: f64| {
+        let mut inputs =
+            Inputs { heartbeat_seconds: None, loops: 8.0, cores: 16.0, ..inputs(Size::Users(users)) };
+        inputs.habits.connects_per_second = connects_per_second;
+        let plan = Plan::of(&inputs).expect("possible");
+        assert_eq!(plan.nodes, 3.0);
+        plan.heartbeat_rate.round()
+    };
+    assert_eq!(rate(60e3, 0.0), 7_500.0, "10,000 sessions on a node send every 4 s");
+    // Of 20,000, the first 12,000 get 5 s, and 2,000 each get 6, 7, 8 and 9 s.
+    assert_eq!(rate(120e3, 0.0), 13_092.0);
+    // With churn, all of them get 10 s, and never more than 25 s.
+    assert_eq!([rate(120e3, 0.001), rate(2e6, 0.001)], [7_500.0, 50_000.0]);
+}
+
+#[test]
+fn another_transport_changes_heartbeats_connects_packets_and_memory() {
+    let mut inputs = Inputs { slowness: 2.0, ..inputs(Size::Users(2e6)) };
+    inputs.session = SessionCosts { heartbeat_us: 30.0, connect_us: 400.0, bytes: 8000.0 };
+    inputs.habits.connects_per_second = 0.01;
+    inputs.work.deliveries = 2.0;
+    inputs.work.reads = 1.0;
+    let plan = Plan::of(&inputs).expect("possible");
+    let line = |name| plan.lines.iter().find(|line| line.name == name).expect("shown");
+    let values =
+        ["heartbeats", "connect rate", "transports", "session memory"].map(|name| &*line(name).value);
+    assert_eq!(values, ["2.4 cores", "10,000/s", "2.4 cores", "9 GB"]);
+    let connects = 10_000.0 * (400.0 + ROUTER_CONNECT_US) * 2.0 / 1e6;
+    assert!((plan.connection_cores - 4.8 - connects).abs() < 1e-9, "{:?}", plan.lines);
+    assert!(line("reconnecting").formula.contains("× 1,250 connects/s"), "{:?}", plan.lines);
+
+    // Four subscriptions are 120 µs in the model, in which the measured 200 µs are 128.
+    inputs.work.subscriptions = 4.0;
+    let more = Plan::of(&inputs).expect("possible").connection_cores - plan.connection_cores;
+    assert!((more - 1.875).abs() < 1e-9, "{more}");
 }
 
 #[test]
@@ -153,9 +200,9 @@ fn another_mix_scales_cpu_time_and_disk() {
 fn the_tightest_limits_come_first() {
     let inputs = Inputs { retention_days: 200.0, ..inputs(Size::Users(2e6)) };
     let all = super::ceilings::of(&inputs, &Plan::of(&inputs).expect("possible"));
-    let exceeded = all.iter().take_while(|it| it.used > 1.0).map(|it| (it.name, &*it.need));
+    let exceeded = all.iter().take_while(|it| it.used > 1.0).map(|it| (it.name, (it.write)(it.need)));
     assert_eq!(
         Vec::from_iter(exceeded),
-        [("indexes in the cache", "1.84 GB"), ("weekly scrub", "38.1 MB/s")]
+        [("indexes in the cache", "1.84 GB".to_owned()), ("weekly scrub", "38.1 MB/s".to_owned())]
     );
 }

@@ -36,6 +36,8 @@ pub(super) struct Work {
     pub(super) read_events: f64,
     /// Read marks, typing indicators, changes of presence and renewed tokens.
     pub(super) actions: f64,
+    /// Not per message: the channels to which a session subscribes when it connects.
+    pub(super) subscriptions: f64,
 }
 
 impl Work {
@@ -54,6 +56,12 @@ impl Work {
                 + activity.typing
                 + activity.presence
                 + activity.renewals,
+            subscriptions: profile
+                .groups
+                .iter()
+                .filter(|it| it.online() > 1)
+                .map(|it| it.per_session as f64)
+                .sum(),
         }
     }
 
@@ -74,6 +82,16 @@ impl Work {
             + DELIVERY_US * self.deliveries
             + READ_US * self.reads
             + ACTION_US * self.actions
+    }
+
+    /// The CPU time for the subscriptions of a new session, in the unit of [`Work::cpu`]. Each counts as a read.
+    pub(super) fn subscribing_cpu(&self) -> f64 {
+        READ_US * self.subscriptions
+    }
+
+    /// Requests with their answers, and deliveries. The sender's delivery stands for its request.
+    pub(super) fn exchanges(&self) -> f64 {
+        self.deliveries + self.reads + self.actions
     }
 
     /// Scales the traffic and the reads in `costs`, which were measured with other work.
