@@ -40,7 +40,7 @@ pub(crate) struct SpreadArgs {
     /// File with the secret of the agents.
     #[arg(long, value_name = "FILE")]
     pub(super) secret: PathBuf,
-    /// A built-in profile (messenger, office, game) or a TOML file on this machine.
+    /// A built-in profile (messenger, office, game, phones) or a TOML file on this machine.
     #[arg(long, value_name = "NAME|FILE")]
     pub(super) profile: String,
     #[command(flatten)]

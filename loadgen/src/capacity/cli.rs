@@ -64,7 +64,7 @@ impl ClusterArgs {
 /// Options of `search`.
 #[derive(Debug, Args)]
 pub(crate) struct SearchArgs {
-    /// A built-in profile (messenger, office, game) or a TOML file.
+    /// A built-in profile (messenger, office, game, phones) or a TOML file.
     #[arg(long, value_name = "NAME|FILE")]
     pub(super) profile: String,
     #[command(flatten)]
