@@ -1,5 +1,5 @@
-//! `./x bench million`: holds a million sessions on one gateway process, all on this machine. Each is subscribed to a
-//! direct chat, and messages pass among them. With `--load idle` they only send heartbeats.
+//! `./x bench million`: holds a million sessions on one gateway process with default settings, all on this machine. Each is
+//! subscribed to a direct chat, and messages pass among them. With `--load idle` they only send heartbeats.
 
 use std::path::Path;
 use std::thread;
@@ -15,60 +15,74 @@ use throng_rig::table::grouped;
 use throng_rig::tally::Tally;
 use throng_rig::{http, results};
 
-use super::servers::{CALM_HEARTBEAT_S, Servers, heartbeats_every};
+use super::servers::{Servers, heartbeats_every};
 use crate::chat::DIRECT;
 
-/// Maximum memory of the gateway in bytes, including the kernel's share.
-const GATEWAY_BYTES_MAX: f64 = 5.0e9;
+/// A way to connect, and the targets for a million such sessions.
+#[derive(Clone, Copy)]
+struct Transport {
+    scheme: &'static str,
+    /// The gateway's memory, including the kernel's share.
+    bytes_max: f64,
+    /// Its CPU time while the sessions are idle.
+    cores_max: f64,
+}
+
+const TRANSPORTS: [Transport; 3] = [
+    Transport { scheme: "wss", bytes_max: 5.0e9, cores_max: 0.7 },
+    Transport { scheme: "ws", bytes_max: 5.0e9, cores_max: 0.7 },
+    Transport { scheme: "quic", bytes_max: 8.5e9, cores_max: 1.5 },
+];
 
 /// Maximum size of the router's session registry, in bytes per session.
 const REGISTRY_BYTES_MAX: f64 = 300.0;
 
-/// Maximum CPU time of the gateway per session and second, in microseconds.
-const CPU_US_MAX: f64 = 1.0;
-
 const SESSIONS: u32 = 1_000_000;
 
 /// The messages among the sessions, and the target for the p99 of their delivery.
-const MESSAGES: &str = "--rate 1000 --duration 100s";
+const MESSAGES: &str = "--rate 1000";
 const DELIVERY_MS_MAX: f64 = 100.0;
 
-/// Runs the measurement, prints the figures and writes `benches/results/million.json` or `million-chats.json`. Passes if every
+/// Runs the measurement, prints the figures and writes a result such as `benches/results/million-wss-idle.json`. Passes if every
 /// target is met.
 pub(crate) fn run(args: &[String]) -> Result<Tally> {
-    let options = Options::read(args, &["--load", "--sessions", "--ramp", "--heartbeat"])?;
+    let known = ["--load", "--transport", "--sessions", "--ramp", "--duration", "--heartbeat"];
+    let options = Options::read(args, &known)?;
     let sessions = options.get("--sessions", SESSIONS)?;
     let ramp = options.get("--ramp", 8_000u32)?;
-    let heartbeat_s = options.get("--heartbeat", CALM_HEARTBEAT_S)?;
-    let (name, measure): (_, Measure) = match options.given("--load") {
-        None | Some("chats") => ("million-chats", chats),
-        Some("idle") => ("million", idle),
-        Some(_) => bail!("--load: known are chats and idle"),
+    let duration = options.given("--duration").unwrap_or("10m");
+    let scheme = options.given("--transport").unwrap_or("wss");
+    let transport = TRANSPORTS.into_iter().find(|it| it.scheme == scheme);
+    let transport = transport.context("--transport: known are wss, ws and quic")?;
+    let load = options.given("--load").unwrap_or("chats");
+    let (measure, timing): (Measure, _) = match load {
+        "chats" => (chats, "--duration"),
+        "idle" => (idle, "--hold"),
+        _ => bail!("--load: known are chats and idle"),
     };
+    let heartbeat_s = options.given("--heartbeat").map(str::parse).transpose().context("--heartbeat")?;
     let throng = THRONG.build()?;
     let loadgen = LOADGEN.build()?;
-    let servers = Servers::start_as(&throng, &throng, 1, &heartbeats_every(heartbeat_s))?;
-    println!(
-        "{sessions} plaintext WebSocket sessions, heartbeats every {heartbeat_s} s; progress of the generator:"
-    );
-    let words = format!("--sessions {sessions} --ramp {ramp} --connect-timeout 20m");
-    let (mut result, targets) = measure(&servers, &loadgen, &words)?;
-    result["heartbeat_s"] = heartbeat_s.into();
-    results::write(if sessions == SESSIONS { name } else { "million-short" }, result)?;
+    let servers =
+        Servers::start_as(&throng, &throng, 1, &heartbeat_s.map(heartbeats_every).unwrap_or_default())?;
+    println!("{sessions} sessions over {scheme}; progress of the generator:");
+    let words = format!("--sessions {sessions} --ramp {ramp} --connect-timeout 30m {timing} {duration}");
+    let (result, targets) = measure(&servers, &loadgen, transport, &words)?;
+    let name = format!("million-{scheme}-{load}");
+    results::write(if sessions == SESSIONS { &name } else { "million-short" }, result)?;
     let mut tally = Tally::default();
     targets.into_iter().for_each(|is_met| tally += Tally::one(is_met));
     Ok(tally)
 }
 
 /// Runs the generator with these options. Returns the figures, and whether each target is met.
-type Measure = fn(&Servers, &Path, &str) -> Result<(Value, [bool; 3])>;
+type Measure = fn(&Servers, &Path, Transport, &str) -> Result<(Value, [bool; 4])>;
 
-fn idle(servers: &Servers, loadgen: &Path, words: &str) -> Result<(Value, [bool; 3])> {
+fn idle(servers: &Servers, loadgen: &Path, transport: Transport, words: &str) -> Result<(Value, [bool; 4])> {
     let pid = servers.gateway_pid();
     let router = servers.router_operations();
-    let words =
-        format!("idle {words} --hold 100s --gateway-pid {pid} --router-status http://{router}/status");
-    let (report, samples) = sampled(servers, loadgen, &Vec::from_iter(words.split(' ')))?;
+    let words = format!("idle {words} --gateway-pid {pid} --router-status http://{router}/status");
+    let (report, samples) = sampled(servers, loadgen, transport, &Vec::from_iter(words.split(' ')))?;
     let count = number(&report, "/memory/0/sessions")?;
     let user = number(&report, "/memory/0/bytes_per_session")?;
     let registry = number(&report, "/memory/1/bytes_per_session")?;
@@ -83,23 +97,29 @@ fn idle(servers: &Servers, loadgen: &Path, words: &str) -> Result<(Value, [bool;
         gateway / 1e9
     );
     println!("router's registry: {} bytes per session", grouped(registry));
-    println!("CPU time of the gateway: {cpu:.2} µs per session and second");
+    println!("CPU time of the gateway: {cpu:.2} µs per session and second, or as many cores for a million");
+    let targets = [
+        user + kernel <= transport.bytes_max / f64::from(SESSIONS),
+        registry <= REGISTRY_BYTES_MAX,
+        cpu <= transport.cores_max,
+        number(&report, "/connections/lost")? == 0.0,
+    ];
     let result = json!({
-        "sessions": count, "transport": "plaintext WebSocket", "limits": "open profile",
+        "sessions": count, "transport": transport.scheme, "limits": "open profile",
         "gateway_bytes_per_session": user, "kernel_bytes_per_session": kernel, "gateway_gb": gateway / 1e9,
         "registry_bytes_per_session": registry, "gateway_cpu_us_per_session_s": cpu, "report": report,
         "plot": plot(&samples),
     });
-    Ok((result, [gateway <= GATEWAY_BYTES_MAX, registry <= REGISTRY_BYTES_MAX, cpu <= CPU_US_MAX]))
+    Ok((result, targets))
 }
 
 /// Measures the gateway's highest use of memory and the deliveries, with every session subscribed.
-fn chats(servers: &Servers, loadgen: &Path, words: &str) -> Result<(Value, [bool; 3])> {
+fn chats(servers: &Servers, loadgen: &Path, transport: Transport, words: &str) -> Result<(Value, [bool; 4])> {
     let folder = Folder::new()?;
     let profile = folder.write("direct.toml", DIRECT)?;
     let words = format!("{words} --lag-max 1m {MESSAGES}");
     let args = Vec::from_iter(["profile", &profile].into_iter().chain(words.split(' ')));
-    let (report, samples) = sampled(servers, loadgen, &args)?;
+    let (report, samples) = sampled(servers, loadgen, transport, &args)?;
     let most = samples.iter().map(|sample| sample.process + sample.kernel).fold(0.0, f64::max);
     let p99_ms = number(&report, "/phases/0/deliver/corrected/p99_ms")?;
     let lost = number(&report, "/checks/lost")?;
@@ -107,7 +127,9 @@ fn chats(servers: &Servers, loadgen: &Path, words: &str) -> Result<(Value, [bool
         "in chats: at most {:.2} GB with the kernel's share, delivery p99 {p99_ms:.1} ms, {lost} lost",
         most / 1e9
     );
-    let targets = [most <= GATEWAY_BYTES_MAX, p99_ms < DELIVERY_MS_MAX, lost == 0.0];
+    let bytes_max = transport.bytes_max * number(&report, "/sessions")? / f64::from(SESSIONS);
+    let lost_sessions = number(&report, "/connections/lost")?;
+    let targets = [most <= bytes_max, p99_ms < DELIVERY_MS_MAX, lost == 0.0, lost_sessions == 0.0];
     Ok((json!({ "gateway_gb": most / 1e9, "delivery_p99_ms": p99_ms, "report": report }), targets))
 }
 
@@ -119,12 +141,17 @@ struct Sample {
 }
 
 /// Runs the generator, and takes a sample every second.
-fn sampled(servers: &Servers, loadgen: &Path, args: &[&str]) -> Result<(Value, Vec<Sample>)> {
+fn sampled(
+    servers: &Servers,
+    loadgen: &Path,
+    transport: Transport,
+    args: &[&str],
+) -> Result<(Value, Vec<Sample>)> {
     let status = format!("/proc/{}/status", servers.gateway_pid());
     let slab = bytes("/proc/meminfo", "Slab:")?;
     let mut samples = Vec::new();
     thread::scope(|scope| {
-        let run = scope.spawn(|| servers.load_aloud(loadgen, "ws", args));
+        let run = scope.spawn(|| servers.load_aloud(loadgen, transport.scheme, args));
         while !run.is_finished() {
             samples.push(Sample {
                 sessions: http::status(servers.operations(0)).map(|status| status.gateway_sessions),
@@ -146,7 +173,7 @@ fn plot(samples: &[Sample]) -> Value {
         json!({ "name": name, "points": Vec::from_iter(firsts.map(|it| (it.sessions, (bytes(it) / 1e6).round()))) })
     };
     let lines = [line("with its sockets", |it| it.process + it.kernel), line("the process", |it| it.process)];
-    json!({ "title": "Memory of one gateway", "x": "idle WebSocket sessions", "unit": "MB", "lines": lines })
+    json!({ "title": "Memory of one gateway", "x": "idle sessions", "unit": "MB", "lines": lines })
 }
 
 /// Reads a line of a file in `/proc`, such as `Slab: 1024 kB`.

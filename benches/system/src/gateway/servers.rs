@@ -9,7 +9,7 @@ use throng_rig::generator;
 use throng_rig::server::Server;
 
 /// The mean time between the heartbeats of a session, where there are very many.
-pub(super) const CALM_HEARTBEAT_S: u32 = 25;
+const CALM_HEARTBEAT_S: u32 = 25;
 
 /// Switches presence off.
 const NO_PRESENCE: &str = "[limits]\npresence_grace_ms = 0\n";
