@@ -10,7 +10,7 @@ use clap::Args;
 use serde::{Deserialize, Serialize};
 use throng_client::Roots;
 
-use crate::limits::{RATES, TRANSPORT_WEIGHTS};
+use crate::limits::{RATES, TIME_MAX, TRANSPORT_WEIGHTS};
 
 /// How sessions connect to the cluster.
 #[derive(Clone, Debug, Args, Serialize, Deserialize)]
@@ -115,7 +115,8 @@ pub(crate) fn duration(text: &str) -> anyhow::Result<Duration> {
         "h" => number * 3600.0,
         _ => bail!("unknown unit in {text}; use ms, s, m or h"),
     };
-    Ok(Duration::try_from_secs_f64(seconds)?)
+    let time = Duration::try_from_secs_f64(seconds).ok().filter(|time| *time <= TIME_MAX);
+    time.with_context(|| format!("{text} is too long"))
 }
 
 #[cfg(test)]

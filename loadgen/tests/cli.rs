@@ -9,6 +9,7 @@ mod profiles;
 mod report;
 mod rig;
 mod transports;
+mod unmeasured;
 
 use std::path::PathBuf;
 use std::process::{Command, Output};

@@ -7,6 +7,7 @@ use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config, Reason};
 use throng_runtime::errln;
 
+use super::bounds;
 use super::cli::Common;
 use super::observer::Observer;
 use super::reach::Reach;
@@ -15,7 +16,9 @@ use crate::exit::{Exit, Failure};
 use crate::fleet::{Fleet, SessionNo};
 use crate::identity::Identities;
 use crate::latency::Latency;
-use crate::limits::{CALLS_MAX, CONNECTING_MAX, DESCRIPTORS_SPARE};
+use crate::limits::{
+    CALLS_MAX, CONNECTING_MAX, DESCRIPTORS_SPARE, QUIC_SESSION_BYTES_MIN, SESSION_BYTES_MIN,
+};
 use crate::live::Progress;
 use crate::options::Credentials;
 use crate::procfs;
@@ -151,13 +154,15 @@ impl Driver {
         let has_calls = identities.transports().contains(&identities.over_http.0);
         let calls = if has_calls { sessions.min(CALLS_MAX) } else { 0 };
         let needed = (sessions + calls) as u64 + DESCRIPTORS_SPARE;
+        let is_quic = identities.transports().iter().all(|name| *name == "quic");
         // QUIC sessions share one socket.
-        if identities.transports() != ["quic"] && fleet.capacity() < needed {
+        if !is_quic && fleet.capacity() < needed {
             return Err(Failure::preflight(format!(
                 "{sessions} sessions need {needed} sockets, but {allowed} file descriptors (ulimit -n) allow only {}",
                 fleet.capacity()
             )));
         }
+        bounds::fit(sessions, "sessions", if is_quic { QUIC_SESSION_BYTES_MIN } else { SESSION_BYTES_MIN })?;
         let observer = Observer::new(common, &fleet)?;
         let now = observer.started;
         Ok(Self {

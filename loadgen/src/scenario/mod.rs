@@ -1,5 +1,6 @@
 //! The parts of a run: connect, set up, load, drain, verify, report.
 
+mod bounds;
 mod cli;
 mod conclusion;
 mod driver;
@@ -36,6 +37,7 @@ use throng_runtime::outln;
 
 /// Runs a scenario, prints its report and returns the exit code.
 pub(crate) fn run(scenario: Scenario) -> Result<Exit, Failure> {
+    bounds::check(&scenario)?;
     match scenario {
         Scenario::Profile(args) => profile::run(&args),
         Scenario::Fill(args) => fill::run(&args),

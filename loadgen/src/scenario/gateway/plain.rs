@@ -92,16 +92,13 @@ impl Plain {
         let mut rng = Rng::new(throng_runtime::unix_millis());
         let mut subscribers = Vec::new();
         for number in 0..args.waves.subscribers {
-            if stop.is_requested() {
-                return Err(ErrorKind::Interrupted.into());
-            }
-            let (stream, tail) = open(args.target, "/subscribe", &mut rng)?;
+            let (stream, tail) = open(args.target, "/subscribe", &mut rng, stop)?;
             stream.set_nonblocking(true)?;
             poller.register(&stream, number as u64, Interest::Read)?;
             let decoder = Decoder::new(Role::Client);
             subscribers.push(Subscriber { stream, decoder, tail, message: Vec::new(), next: 0 });
         }
-        let (publisher, _) = open(args.target, "/publish", &mut rng)?;
+        let (publisher, _) = open(args.target, "/publish", &mut rng, stop)?;
         let waves = Waves::new(&args.waves, clock.now());
         let body = args.waves.body;
         let checks = Checks::default();
@@ -219,7 +216,7 @@ fn broken(error: throng_ws::ProtocolError) -> std::io::Error {
 }
 
 /// Opens a connection and upgrades it. Also returns the bytes after the server's response.
-fn open(target: SocketAddr, path: &str, rng: &mut Rng) -> std::io::Result<(TcpStream, Vec<u8>)> {
+fn open(target: SocketAddr, path: &str, rng: &mut Rng, stop: &Stop) -> std::io::Result<(TcpStream, Vec<u8>)> {
     let mut nonce = [0u8; 16];
     nonce[..8].copy_from_slice(&rng.next_u64().to_le_bytes());
     nonce[8..].copy_from_slice(&rng.next_u64().to_le_bytes());
@@ -227,16 +224,21 @@ fn open(target: SocketAddr, path: &str, rng: &mut Rng) -> std::io::Result<(TcpSt
     let host = target.to_string();
     let mut stream = TcpStream::connect(target)?;
     stream.set_nodelay(true)?;
-    stream.set_read_timeout(Some(SILENCE_MAX))?;
+    stream.set_read_timeout(Some(POLL))?;
     let mut head = BytesMut::new();
     request(&mut head, &key, &RequestOptions { host: &host, path, protocols: &[], origin: None });
     stream.write_all(&head)?;
     let mut answer = Vec::new();
     let mut buffer = [0; 4096];
-    loop {
+    let began = std::time::Instant::now();
+    while !stop.is_requested() {
         let bytes = match stream.read(&mut buffer) {
-            // A signal ends a read that has a time limit. The caller checks for it before the next connection.
-            Err(error) if error.kind() == ErrorKind::Interrupted => continue,
+            Err(error) if matches!(error.kind(), ErrorKind::Interrupted | ErrorKind::WouldBlock) => {
+                if began.elapsed() > SILENCE_MAX {
+                    return Err(ErrorKind::TimedOut.into());
+                }
+                continue;
+            }
             read => read?,
         };
         if bytes == 0 {
@@ -248,4 +250,5 @@ fn open(target: SocketAddr, path: &str, rng: &mut Rng) -> std::io::Result<(TcpSt
             return Ok((stream, answer.split_off(head)));
         }
     }
+    Err(ErrorKind::Interrupted.into())
 }

@@ -174,6 +174,9 @@ impl<'a> Run<'a> {
         if rate.is_some() && load.max_p99_ms.is_some_and(|most| p99_ms > most) {
             report.outcome(Exit::Objective, format!("ack p99 {p99_ms:.1} ms"));
         }
+        if load.max_p99_ms.is_some() && phase.ack.corrected.count == 0 {
+            report.outcome(Exit::Objective, "ack p99 was not measured");
+        }
         if let Some(code) = sender.last_refusal.filter(|_| kind.forbids_refusals) {
             report.outcome(Exit::Objective, format!("{} sends refused (last: {code})", phase.refused));
         }
