@@ -134,6 +134,9 @@ fn main() -> ExitCode {
 fn run(args: Cli) -> Result<exit::Exit, exit::Failure> {
     args.parent.map_or(Ok(()), job::exit_with_parent)?;
     match args.command {
+        Command::Run { scenario: scenario::Scenario::Profile { args, threads: threads @ 2.. } } => {
+            agent::threads::run(&args, threads)
+        }
         Command::Run { scenario } => scenario::run(scenario),
         Command::Profile { name } => profile::print(&name),
         Command::Merge(args) => merge::run(&args),

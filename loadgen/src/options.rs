@@ -10,7 +10,7 @@ use clap::Args;
 use serde::{Deserialize, Serialize};
 use throng_client::Roots;
 
-use crate::limits::{RATES, TIME_MAX, TRANSPORT_WEIGHTS};
+use crate::limits::{CONNECTING_MAX, RATES, TIME_MAX, TRANSPORT_WEIGHTS};
 
 /// How sessions connect to the cluster.
 #[derive(Clone, Debug, Args, Serialize, Deserialize)]
@@ -89,6 +89,12 @@ pub(crate) struct Credentials {
     /// First source address. Each session over TCP uses the next one, so this machine must own all of them.
     #[arg(long, value_name = "ADDR")]
     pub(crate) from: Option<Ipv4Addr>,
+    /// Number of sessions in the threads before this one. It leaves their source addresses to them.
+    #[arg(long, hide = true, default_value_t = 0)]
+    pub(crate) sessions_before: u32,
+    /// Number of sessions that may be connecting at the same time.
+    #[arg(long, hide = true, default_value_t = CONNECTING_MAX)]
+    pub(crate) connecting_max: usize,
 }
 
 impl Credentials {

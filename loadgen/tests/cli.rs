@@ -8,6 +8,7 @@ mod phones;
 mod profiles;
 mod report;
 mod rig;
+mod threads;
 mod transports;
 mod unmeasured;
 

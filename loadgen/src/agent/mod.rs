@@ -1,13 +1,17 @@
-//! Load from several machines (docs/operate/load-profiles.md).
+//! Load from several machines or threads (docs/operate/load-profiles.md).
 //!
 //! ```text
 //!   spread ── Order ──► agent ──► child: run profile ──► cluster
 //!     │    ◄─ Update ──   └── reads its interval log and report
 //!     └─► intervals: one histogram per second and kind; sum: one report
 //! ```
+//!
+//! With `--threads`, a thread of the coordinator takes the place of each agent.
 
 mod cli;
 mod connections;
+mod coordinator;
+mod follow;
 mod intervals;
 mod limits;
 mod protocol;
@@ -15,6 +19,7 @@ mod remote;
 mod serve;
 mod spread;
 mod sum;
+pub(crate) mod threads;
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -25,7 +30,7 @@ use crate::job::Job;
 pub(crate) use cli::Command;
 
 /// A message from the coordinator to an agent.
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum Order {
     /// Proves that the coordinator knows the secret. It is the first message, and then the heartbeat.

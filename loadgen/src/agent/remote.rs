@@ -1,7 +1,8 @@
-//! The coordinator's view of one agent.
+//! The coordinator's view of one agent or thread.
 
 use std::io;
 use std::net::{TcpStream, ToSocketAddrs};
+use std::sync::mpsc;
 use std::time::Duration;
 
 use serde::Serialize;
@@ -15,10 +16,33 @@ use crate::exit::Failure;
 /// Time limit for a TCP connection to an agent.
 const CONNECT_MAX: Duration = Duration::from_secs(5);
 
-/// An agent and its result. The fields are part of the JSON report.
+/// Where the orders go.
+enum Orders {
+    Agent(Sender),
+    Thread(mpsc::Sender<io::Result<Order>>),
+}
+
+/// Where the updates come from.
+pub(super) enum Updates {
+    Agent(Receiver),
+    Thread(mpsc::Receiver<Update>),
+}
+
+impl Updates {
+    pub(super) fn receive(&mut self) -> io::Result<Update> {
+        match self {
+            Self::Agent(receiver) => receiver.receive(UPDATE_BYTES_MAX),
+            Self::Thread(receiver) => receiver.recv().map_err(io::Error::other),
+        }
+    }
+}
+
+/// An agent or a thread, and its result. The fields are part of the JSON report.
 #[derive(Serialize)]
 pub(super) struct Remote {
-    pub(super) address: String,
+    /// Such as `agent 10.0.0.11:4410` or `thread 2`.
+    pub(super) name: String,
+    address: Option<String>,
     /// The agent's own report.
     pub(super) report: Option<Value>,
     /// Why there is no report.
@@ -27,20 +51,29 @@ pub(super) struct Remote {
     #[serde(skip)]
     pub(super) measured: Option<(Duration, Duration)>,
     #[serde(skip)]
-    sender: Sender,
+    orders: Orders,
 }
 
 impl Remote {
+    fn new(name: String, address: Option<String>, orders: Orders) -> Self {
+        Self { name, address, report: None, error: None, measured: None, orders }
+    }
+
+    pub(super) fn thread(number: usize, orders: mpsc::Sender<io::Result<Order>>) -> Self {
+        Self::new(format!("thread {number}"), None, Orders::Thread(orders))
+    }
+
     /// Connects to an agent and reserves it.
-    pub(super) fn reserve(address: &str, secret: &Secret) -> Result<(Self, Receiver), Failure> {
+    pub(super) fn reserve(address: &str, secret: &Secret) -> Result<(Self, Updates), Failure> {
         let failure = |why: String| Failure::preflight(format!("cannot use agent {address}: {why}"));
         let opened = connect(address).and_then(|stream| protocol::open(stream, secret, Role::Coordinator));
         let (mut sender, mut receiver) = opened.map_err(|error| failure(error.to_string()))?;
         match sender.send(&Order::Hello).and_then(|()| receiver.receive(UPDATE_BYTES_MAX)) {
-            Ok(Update::Ready) => Ok((
-                Self { address: address.into(), report: None, error: None, measured: None, sender },
-                receiver,
-            )),
+            Ok(Update::Ready) => {
+                let agent =
+                    Self::new(format!("agent {address}"), Some(address.into()), Orders::Agent(sender));
+                Ok((agent, Updates::Agent(receiver)))
+            }
             Ok(Update::Failed(why)) => Err(failure(why)),
             Ok(_) => Err(failure("it sent an unexpected reply".into())),
             Err(error) => Err(failure(format!("{error}; does it have the same --secret?"))),
@@ -53,8 +86,15 @@ impl Remote {
 
     /// Sends an order if the job is still running. The receiver reports a broken connection.
     pub(super) fn order(&mut self, order: &Order) {
-        if self.is_running() && self.sender.send(order).is_err() {
-            self.sender.close();
+        if !self.is_running() {
+            return;
+        }
+        let is_sent = match &mut self.orders {
+            Orders::Agent(sender) => sender.send(order).is_ok(),
+            Orders::Thread(sender) => sender.send(Ok(order.clone())).is_ok(),
+        };
+        if !is_sent {
+            self.close();
         }
     }
 
@@ -62,9 +102,17 @@ impl Remote {
     pub(super) fn end(&mut self, result: anyhow::Result<Value>) {
         match result {
             Ok(report) => self.report = Some(report),
-            Err(why) => self.error = Some(format!("agent {} failed: {why:#}", self.address)),
+            Err(why) => self.error = Some(format!("{} failed: {why:#}", self.name)),
         }
-        self.sender.close();
+        self.close();
+    }
+
+    fn close(&self) {
+        match &self.orders {
+            Orders::Agent(sender) => sender.close(),
+            // This only fails if the thread has already ended.
+            Orders::Thread(sender) => drop(sender.send(Err(io::ErrorKind::BrokenPipe.into()))),
+        }
     }
 }
 

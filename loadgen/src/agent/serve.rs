@@ -3,17 +3,16 @@
 use std::io;
 use std::net::TcpListener;
 use std::sync::Mutex;
-use std::sync::mpsc::{self, RecvTimeoutError};
+use std::sync::mpsc;
 use std::thread;
-use std::time::Instant;
 
-use rustix::process::Signal;
 use throng_client::mint::Minter;
 use throng_runtime::noteln;
 
 use super::cli::AgentArgs;
 use super::connections::{Connection, Connections};
-use super::limits::{HEARTBEAT, INTERVALS_BYTES_MAX, ORDER_BYTES_MAX};
+use super::follow::follow;
+use super::limits::ORDER_BYTES_MAX;
 use super::protocol::{self, Receiver, Role, Secret, Sender};
 use super::{Order, Update};
 use crate::exit::{Exit, Failure};
@@ -79,7 +78,7 @@ impl Agent<'_> {
         let sessions = job.profile.sessions;
         let targets = &job.route.targets;
         noteln!("{peer}: running {sessions} sessions at {} messages a second against {targets:?}", job.rate);
-        match Child::start(&job, self.credentials) {
+        match Child::start(&job, &self.credentials.options()) {
             Ok(child) => self.supervise(child, &mut sender, receiver),
             Err(failure) => sender.send(&Update::Failed(failure.text)),
         }
@@ -90,7 +89,8 @@ impl Agent<'_> {
         let (forward, orders) = mpsc::sync_channel(0);
         thread::scope(|scope| {
             scope.spawn(move || while forward.send(receiver.receive(ORDER_BYTES_MAX)).is_ok() {});
-            let result = self.follow(child, sender, &orders);
+            let last = follow(child, &orders, || self.stop.is_requested(), |update| sender.send(&update));
+            let result = last.and_then(|last| sender.send(&last));
             // Closing with unread heartbeats would reset the connection and discard the report. So the coordinator
             // closes first.
             while result.is_ok() && !self.stop.is_requested() && matches!(orders.recv(), Ok(Ok(_))) {}
@@ -98,39 +98,5 @@ impl Agent<'_> {
             sender.close();
             result
         })
-    }
-
-    /// Sends the child's intervals and report. Every return drops the child, which kills it.
-    fn follow(
-        &self,
-        mut child: Child,
-        sender: &mut Sender,
-        orders: &mpsc::Receiver<io::Result<Order>>,
-    ) -> io::Result<()> {
-        let mut last_sent = Instant::now();
-        loop {
-            let order = orders.recv_timeout(POLL);
-            if self.stop.is_requested() {
-                return sender.send(&Update::Failed("it was stopped".into()));
-            }
-            match order {
-                Ok(Ok(Order::Finish)) => child.signal(Signal::USR1),
-                Ok(Ok(Order::Interrupt)) => child.signal(Signal::INT),
-                Ok(Err(error)) => return Err(error),
-                Err(RecvTimeoutError::Disconnected) => return Err(io::ErrorKind::BrokenPipe.into()),
-                Ok(Ok(Order::Hello | Order::Run(_))) | Err(RecvTimeoutError::Timeout) => {}
-            }
-            // In this order, the log is complete if there is a report.
-            let report = child.poll();
-            let lines = child.take_intervals(INTERVALS_BYTES_MAX);
-            if let Some(report) = report.filter(|_| lines.is_empty()) {
-                return sender
-                    .send(&report.map_or_else(|failure| Update::Failed(failure.text), Update::Report));
-            }
-            if !lines.is_empty() || last_sent.elapsed() >= HEARTBEAT {
-                sender.send(&Update::Intervals(String::from_utf8_lossy(&lines).into_owned()))?;
-                last_sent = Instant::now();
-            }
-        }
     }
 }

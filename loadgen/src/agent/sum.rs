@@ -1,5 +1,6 @@
 //! Adds the reports of all agents up to one, and judges the objectives on the merged histograms.
 
+use std::path::PathBuf;
 use std::time::Duration;
 
 use serde::Serialize;
@@ -7,7 +8,6 @@ use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 use throng_runtime::{out, outln};
 
-use super::cli::SpreadArgs;
 use super::intervals::Intervals;
 use super::remote::Remote;
 use crate::exit::Exit;
@@ -15,12 +15,21 @@ use crate::fleet::Placed;
 use crate::hlog::Stream;
 use crate::latency::{Histograms, Summary, empty_histogram, summary};
 use crate::report::{self, Connections, Generator, Pair, Phase, Report};
+use crate::slo::Objective;
 use crate::timeline::Timeline;
 use crate::{merge, output, slo};
 
 /// All agents must measure at the same time for this share of the run. Otherwise, the cluster had less than the
 /// requested load for too long.
 const OVERLAP_MIN: f64 = 0.9;
+
+/// What the command line asks for as results.
+pub(super) struct Outputs<'a> {
+    pub(super) slo: &'a [Objective],
+    pub(super) json: &'a Option<PathBuf>,
+    pub(super) hlog: &'a Option<PathBuf>,
+    pub(super) is_quiet: bool,
+}
 
 #[derive(Serialize)]
 struct Json<'a> {
@@ -32,23 +41,26 @@ struct Json<'a> {
 
 /// Completes the report, writes the files and prints the results.
 pub(super) fn conclude(
-    args: &SpreadArgs,
+    outputs: &Outputs<'_>,
     mut report: Report,
     rate: f64,
     agents: &[Remote],
     intervals: Intervals,
 ) -> Exit {
     let reports = Reports(agents.iter().filter_map(|agent| agent.report.as_ref()).collect());
+    // Stages change the mean rate, which only the agents calculate.
+    let targets = Vec::from_iter(reports.numbers("/phases/0/target_per_s"));
+    let rate = if targets.len() == agents.len() { targets.iter().sum() } else { rate };
     report.phases.push(reports.phase(rate, &intervals.timeline));
     report.latency = intervals.timeline;
     reports.fill(&mut report);
     agents.iter().for_each(|agent| note_outcome(agent, &mut report));
     let overlap = overlap(agents);
     note_overlap(overlap, &mut report);
-    slo::judge(&args.slo, &mut report);
-    report.note(output::write("--hlog", &args.hlog, |_| intervals.hlog.map_or(Ok(()), Stream::finish)));
+    slo::judge(outputs.slo, &mut report);
+    report.note(output::write("--hlog", outputs.hlog, |_| intervals.hlog.map_or(Ok(()), Stream::finish)));
     let json = output::json(&Json { report: &report, agents, overlap });
-    report.note(output::write("--json", &args.json, |path| std::fs::write(path, json)));
+    report.note(output::write("--json", outputs.json, |path| std::fs::write(path, json)));
     print_results(&report, agents);
     report.exit()
 }
@@ -58,8 +70,12 @@ fn note_outcome(agent: &Remote, report: &mut Report) {
         report.outcome(if agent.measured.is_some() { Exit::AgentLost } else { Exit::Preflight }, error);
     }
     let Some((exit, reasons)) = agent.report.as_ref().map(report::outcome_of) else { return };
+    let unused = agent.report.iter().filter_map(|own| own["unused_targets"].as_array()).flatten();
+    report
+        .unused_targets
+        .extend(unused.filter_map(Value::as_str).map(|why| format!("{}: {why}", agent.name)));
     if exit != Exit::Passed {
-        report.outcome(exit, format!("agent {}: {}", agent.address, reasons.join("; ")));
+        report.outcome(exit, format!("{}: {}", agent.name, reasons.join("; ")));
     }
 }
 
@@ -84,10 +100,10 @@ fn overlap(agents: &[Remote]) -> Option<f64> {
 }
 
 fn print_results(report: &Report, agents: &[Remote]) {
-    for Remote { address, report, .. } in agents {
+    for Remote { name, report, .. } in agents {
         let Some(own) = report else {
             outln!(
-                "agent {address}: no report; the histograms contain its intervals, but the counts and checks do not"
+                "{name}: no report; the histograms contain its intervals, but the counts and checks do not"
             );
             continue;
         };
@@ -95,7 +111,10 @@ fn print_results(report: &Report, agents: &[Remote]) {
         let sessions = count("/sessions");
         let sent = count("/phases/0/sent");
         let acked = count("/phases/0/acked");
-        outln!("agent {address}: {sessions} sessions, {sent} sent, {acked} acked");
+        outln!("{name}: {sessions} sessions, {sent} sent, {acked} acked");
+    }
+    for sentence in &report.unused_targets {
+        outln!("{sentence}");
     }
     let summaries =
         report.latency.all().iter().map(|series| (series.kind.to_owned(), summary(&series.total)));

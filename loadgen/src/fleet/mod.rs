@@ -127,6 +127,8 @@ pub(crate) struct Fleet {
     seed: u64,
     /// First source address. Each TCP session connects from the next one.
     pub(crate) first_source: Option<Ipv4Addr>,
+    /// Number of sessions of other threads, whose source addresses come first.
+    pub(crate) sessions_before: usize,
     /// Whether the loop polls without ever sleeping.
     pub(crate) is_busy_polling: bool,
     /// If set, a session drops its token of 320 bytes once it is established, and gets it from here to connect again.
@@ -173,6 +175,7 @@ impl Fleet {
             config: Arc::new(config),
             seed: throng_runtime::unix_millis() ^ u64::from(std::process::id()) << 40,
             first_source: None,
+            sessions_before: 0,
             is_busy_polling: false,
             tokens: None,
             has_past: false,

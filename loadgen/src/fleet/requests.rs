@@ -143,7 +143,8 @@ impl Fleet {
         }
         // A gateway accepts 32 requests of an address at a time, so each session has its own address on loopback.
         let address = self.address(endpoint, owner)?;
-        let index = if self.first_source.is_some() { number } else { number * SESSIONS_PER_SOURCE };
+        let place = self.sessions_before + number;
+        let index = if self.first_source.is_some() { place } else { place * SESSIONS_PER_SOURCE };
         let options = ConnectOptions { source: identity::source(address, index, self.first_source) };
         let stream = throng_runtime::connect(address, options)?;
         let tls = self.tunnel(number, endpoint)?;

@@ -83,7 +83,8 @@ impl Fleet {
 
     fn connect_tcp(&mut self, slot: Slot, generation: u32, endpoint: &Endpoint) -> io::Result<Wire> {
         let address = self.address(endpoint, slot.token(generation))?;
-        let options = ConnectOptions { source: identity::source(address, slot.number, self.first_source) };
+        let index = self.sessions_before + slot.number;
+        let options = ConnectOptions { source: identity::source(address, index, self.first_source) };
         let stream = throng_runtime::connect(address, options)?;
         let tls = self.tunnel(slot.number, endpoint)?;
         let socket = self.sockets.adopt(stream, slot.token(generation), Interest::Write)?;

@@ -1,5 +1,6 @@
 //! The process of a job, and the temporary directory with its profile and results.
 
+use std::ffi::OsString;
 use std::fs::{self, File};
 use std::io::{self, Read, Seek, SeekFrom};
 use std::os::unix::process::CommandExt;
@@ -12,7 +13,6 @@ use tempfile::TempDir;
 
 use super::{Job, option};
 use crate::exit::{Exit, Failure};
-use crate::options::Credentials;
 
 const PROFILE: &str = "profile.toml";
 const REPORT: &str = "report.json";
@@ -29,12 +29,12 @@ pub(crate) struct Child {
 }
 
 impl Child {
-    /// The kernel kills the process when the calling thread ends.
-    pub(crate) fn start(job: &Job, credentials: &Credentials) -> Result<Self, Failure> {
+    /// `options` are those of this machine. The kernel kills the process when the calling thread ends.
+    pub(crate) fn start(job: &Job, options: &[OsString]) -> Result<Self, Failure> {
         let start = || -> io::Result<Self> {
             let folder = tempfile::Builder::new().prefix("throng-loadgen-").tempdir()?;
             let mut command = command(job, folder.path())?;
-            command.args(credentials.options());
+            command.args(options);
             Ok(Self { process: command.spawn()?, folder, profile_name: job.profile.name.clone(), taken: 0 })
         };
         start().map_err(|error| Failure::preflight(format!("cannot start a generator: {error}")))

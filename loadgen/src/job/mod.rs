@@ -1,4 +1,4 @@
-//! A run of a profile in a child process, for `agent`. A new process starts each run with the
+//! A run of a profile in a child process, for `agent` and `--threads`. A new process starts each run with the
 //! same memory and sockets, and the run is exactly what `throng-loadgen run profile` does.
 
 mod child;
@@ -34,13 +34,32 @@ pub(crate) struct Job {
 }
 
 /// Formats `--name=value`. In this form, a value cannot be mistaken for another option.
-fn option(name: &str, value: impl Into<OsString>) -> OsString {
+pub(crate) fn option(name: &str, value: impl Into<OsString>) -> OsString {
     let mut word = OsString::from(format!("--{name}="));
     word.push(value.into());
     word
 }
 
 impl Job {
+    /// Gives each part its share of the sessions and of the rate, its own users and its own seed.
+    pub(crate) fn split(&self, parts: usize) -> anyhow::Result<Vec<Self>> {
+        let sessions = self.profile.sessions;
+        let part = |number: usize| -> anyhow::Result<Self> {
+            let share = sessions / parts + usize::from(number < sessions % parts);
+            let profile = Profile { sessions: share, ..self.profile.clone() };
+            profile.check_channels()?;
+            Ok(Self {
+                profile,
+                route: self.route.clone(),
+                rate: self.rate * share as f64 / sessions as f64,
+                seed: self.seed.wrapping_add(number as u64),
+                run_id: self.run_id.as_ref().map(|run_id| format!("{run_id}-{number}")),
+                ..*self
+            })
+        };
+        (0..parts).map(part).collect()
+    }
+
     fn options(&self) -> Vec<OsString> {
         let seconds = |time: Duration| time.as_secs_f64().to_string();
         let mut options = vec![
@@ -62,7 +81,7 @@ impl Job {
 }
 
 impl Credentials {
-    fn options(&self) -> Vec<OsString> {
+    pub(crate) fn options(&self) -> Vec<OsString> {
         let mut options = vec![option("key", &self.key)];
         options.extend(self.ca.iter().map(|file| option("ca", file)));
         options.extend(self.from.map(|address| option("from", address.to_string())));
@@ -81,6 +100,11 @@ impl Stop {
 
     pub(crate) fn is_requested(&self) -> bool {
         self.0.is_interrupted()
+    }
+
+    /// Whether SIGUSR1 has asked to end the sending.
+    pub(crate) fn is_finishing(&self) -> bool {
+        self.0.is_finishing()
     }
 
     /// Runs `work` until it ends or a stop is requested.

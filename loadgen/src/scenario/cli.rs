@@ -15,7 +15,13 @@ use crate::slo::Objective;
 pub(crate) enum Scenario {
     /// Send the traffic of a kind of application: direct chats, groups and history reads at random times. Check every
     /// sequence at every member and against the history. SIGUSR1 ends the sending early.
-    Profile(ProfileArgs),
+    Profile {
+        #[command(flatten)]
+        args: ProfileArgs,
+        /// Divide sessions, rate and ramp among this many threads, each in a separate process with its own users.
+        #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u8).range(1..), value_name = "N")]
+        threads: u8,
+    },
     /// Give users direct chats with history, for a profile with a `[past]`. Its name is the --run-id.
     Fill(FillArgs),
     /// Subscribe the users of a fill (--run-id) to push notifications. The nodes need the setting push.webhook.

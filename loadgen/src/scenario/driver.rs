@@ -16,9 +16,7 @@ use crate::exit::{Exit, Failure};
 use crate::fleet::{Fleet, SessionNo};
 use crate::identity::Identities;
 use crate::latency::Latency;
-use crate::limits::{
-    CALLS_MAX, CONNECTING_MAX, DESCRIPTORS_SPARE, QUIC_SESSION_BYTES_MIN, SESSION_BYTES_MIN,
-};
+use crate::limits::{CALLS_MAX, DESCRIPTORS_SPARE, QUIC_SESSION_BYTES_MIN, SESSION_BYTES_MIN};
 use crate::live::Progress;
 use crate::options::Credentials;
 use crate::procfs;
@@ -99,6 +97,7 @@ pub(super) struct Driver {
     /// CPU time of this thread in seconds, at the start of the run or of its present trial.
     cpu_before: (Instant, f64),
     ramp: u32,
+    connecting_max: usize,
     connect_timeout: Option<Duration>,
     next_progress: Instant,
     last_interval: Duration,
@@ -143,6 +142,7 @@ impl Driver {
         let roots = common.credentials.roots();
         let mut fleet = Fleet::new(config, &roots).map_err(Failure::preflight)?;
         fleet.first_source = *from;
+        fleet.sessions_before = common.credentials.sessions_before as usize;
         fleet.is_busy_polling = common.busy_poll;
         fleet.waiting = identities.over_http.1;
         fleet.poll_interval = common.poll_interval;
@@ -179,6 +179,7 @@ impl Driver {
             started: now,
             cpu_before: (now, procfs::thread_cpu_seconds()),
             ramp: route.ramp.max(1),
+            connecting_max: common.credentials.connecting_max,
             connect_timeout: route.connect_timeout,
             next_progress: now + Duration::from_secs(1),
             last_interval: Duration::ZERO,
@@ -455,7 +456,7 @@ impl Task for Ramp<'_> {
         let due = (now.since(self.start).as_secs_f64() * f64::from(driver.ramp)) as usize + 1;
         // Too many connects at once would fill the listener's queue, so there are at most 64 per turn.
         let connecting = driver.fleet.len() - driver.fleet.open();
-        let room = CONNECTING_MAX.saturating_sub(connecting).min(64);
+        let room = driver.connecting_max.saturating_sub(connecting).min(64);
         for user in driver.fleet.len()..due.min(self.sessions).min(driver.fleet.len() + room) {
             let login = driver.identities.login(user, (self.transport)(user));
             self.reach(user).attempt(now);

@@ -39,7 +39,7 @@ use throng_runtime::outln;
 pub(crate) fn run(scenario: Scenario) -> Result<Exit, Failure> {
     bounds::check(&scenario)?;
     match scenario {
-        Scenario::Profile(args) => profile::run(&args),
+        Scenario::Profile { args, .. } => profile::run(&args),
         Scenario::Fill(args) => fill::run(&args),
         Scenario::Push(args) => push::run(&args),
         Scenario::Idle(args) => idle::run(&args),

@@ -111,6 +111,7 @@ fn counts_and_objectives_are_checked_before_the_run() {
         ("transports --room 999999999999", 1, "--room must be"),
         ("fanout --subscribers 0", 1, "--subscribers must be"),
         ("rebind --moves 0", 1, "--moves must be"),
+        ("profile messenger --sessions 10 --threads 10", 1, "of a thread"),
         ("crowd --rate 0.001", 1, "sends no message"),
     ] {
         let line = format!("run {scenario} --target {address} --key {}", key.display());
