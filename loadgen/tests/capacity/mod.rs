@@ -61,6 +61,9 @@ fn a_search_writes_a_claim_that_verify_and_plan_accept() {
         end(&mut node.start_against(&["verify", &claim, "--runs", "1", "--commit", "def", PATIENT]));
     assert_eq!(exit, 0, "{text}");
     assert_contains(&text, &["PASS", "commit: abc in the claim, def here"]);
+    let unfit = ["the cluster was not saturated", "the saturation took 0.5 s", "each trial took 0.5 s"];
+    assert_contains(&record["claim"]["unfit"].to_string(), &unfit);
+    assert_contains(&text, &["warning: do not plan with this claim", unfit[0]]);
     let (exit, text) =
         end(&mut Process::loadgen(&["plan", "--users", "2M", "--profile", "messenger", "--from", &claim]));
     assert_eq!(exit, 0, "{text}");
@@ -118,7 +121,7 @@ fn ctrl_c_keeps_the_trials_of_a_search() {
     let (exit, text) = end(&mut search);
     assert_eq!(exit, 130, "{text}");
     assert_contains(&text, &["sustain", "The trials so far are in capacity.trials.toml"]);
-    assert_contains(&search.read("capacity.trials.toml"), &["rate = 100"]);
+    assert_contains(&search.read("capacity.trials.toml"), &["outcome = \"interrupted\"", "rate = 100"]);
     assert!(search.read("capacity.toml").is_empty());
 }
 
