@@ -244,18 +244,24 @@ impl Tokens {
         })
     }
 
-    /// Verifies a service token. Returns the name of the service, and claims whose user is [`service_id`].
+    /// Verifies a service token. Returns the name of the service, and claims whose user is [`service_id`]. As in
+    /// [`Tokens::verify_cached`], only the signature of a recent token is not checked again.
     ///
     /// # Errors
     /// The reason for refusing the token. Only the cluster's own keys can sign one.
     pub fn verify_service(&self, token: &str, now_unix_ms: u64) -> Result<(String, Claims), Denial> {
         let trusted = self.trusted();
         let token = token.strip_prefix(SERVICE_PREFIX).ok_or(Denial::TokenMalformed)?;
-        let (_, claims, Source::Own(_)) = trusted.open(token.as_bytes(), false, now_unix_ms)? else {
+        let fingerprint = Fingerprint::of(token.as_bytes());
+        let is_known = trusted.verified.contains(fingerprint);
+        let (_, claims, Source::Own(_)) = trusted.open(token.as_bytes(), is_known, now_unix_ms)? else {
             return Err(Denial::TokenIssuer);
         };
         if !claims.aud.includes(SERVICE_AUDIENCE) {
             return Err(Denial::TokenAudience);
+        }
+        if !is_known {
+            trusted.verified.insert(fingerprint);
         }
         let (_, tenant) = claims.owner()?;
         let expires_ms = claims.expiry(now_unix_ms)?;

@@ -156,6 +156,23 @@ fn the_cache_replaces_only_the_signature_check_of_a_token_that_the_same_keys_hav
 }
 
 #[test]
+fn a_service_token_is_cached_but_still_expires_and_opens_no_session() {
+    let cluster = Cluster::new();
+    let tokens = cluster.tokens();
+    let refusal = |jwt: &str, now_ms| tokens.verify_service(&format!("{SERVICE_PREFIX}{jwt}"), now_ms).err();
+    let claims = CLAIMS.replace(r#""aud":"throng""#, &format!(r#""aud":"{SERVICE_AUDIENCE}""#));
+    let good = cluster.sign(HEADER, &claims);
+    let forged = Cluster::new().sign(HEADER, &claims);
+    for _ in 0..2 {
+        assert_eq!(refusal(&good, 0), None);
+        assert_eq!(refusal(&forged, 0), Some(Denial::TokenSignature));
+        assert_eq!(refusal(&good, 1_030_000), Some(Denial::TokenExpired));
+        assert_eq!(tokens.verify_cached(good.as_bytes(), 0).err(), Some(Denial::TokenAudience));
+    }
+    assert!(tokens.trusted().verified.contains(Fingerprint::of(good.as_bytes())));
+}
+
+#[test]
 fn a_key_makes_no_tickets_once_its_tokens_are_refused() {
     let cluster = Cluster::new();
     let former = cluster.tokens(); // someone kept a copy of the first key
