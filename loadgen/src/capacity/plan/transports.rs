@@ -6,7 +6,7 @@ use super::work::Work;
 use crate::capacity::claim::Record;
 use crate::capacity::knee::Limit;
 
-/// The costs in a gateway, from `./x bench gateway --only transports` (benches/results/transports.json).
+/// The costs in a gateway with 20,000 sessions. `./x bench gateway --only transports` measures them.
 const WS: SessionCosts = SessionCosts { heartbeat_us: 10.9, connect_us: 81.0, bytes: 4_444.0 };
 const WSS: SessionCosts = SessionCosts { heartbeat_us: 12.7, connect_us: 190.0, bytes: 4_609.0 };
 const QUIC: SessionCosts = SessionCosts { heartbeat_us: 29.0, connect_us: 277.0, bytes: 7_811.0 };
