@@ -6,6 +6,7 @@ import type { Channel, Client, ConnectOptions, View } from "../src/api.js";
 import { follow } from "../src/client/follow.js";
 import { connect, presenceOf, SignedOut } from "../src/index.js";
 import type { Frame } from "../src/wire/frames.js";
+import { About } from "../src/wire/values.js";
 import { Disk } from "./support/memory.js";
 import { FakeServer, userOf } from "./support/server.js";
 import { until } from "./support/until.js";
@@ -213,6 +214,20 @@ test("sent messages are shown once, also if the timeline skipped their events", 
   while (await channel.older());
   assert.equal(texts(channel).length, 61);
   assert.deepEqual(channel.events.snapshot.pending, []);
+});
+
+test("history that is asked for before the first session is complete", async () => {
+  const server = new FakeServer();
+  const direct = server.direct("alice", "bob");
+  server.say(direct, "bob", "old");
+  server.intercept = (frame, session) => {
+    if (frame.name !== "FETCH" || frame.epoch === server.epoch) return false;
+    const { request, channel } = frame;
+    session.send("RESET", { about: About.Channel, request, channel, epoch: server.epoch, floor: 1, head: 0 });
+    return true;
+  };
+  const events = await start(server).channel(direct.id).history({ after: 0 });
+  assert.equal(events.length, direct.events.length);
 });
 
 test("a new epoch starts the history over (W-RST-2)", async () => {

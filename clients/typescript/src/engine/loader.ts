@@ -216,6 +216,8 @@ export class Loader {
       (limit === 1 && this.#host.rows && (await this.#row(chan, after + 1))) ||
       (await this.#host.ask("FETCH", { ...fields, freshness: Freshness.Linearizable }));
     if (page.name === "RESET") {
+      // The request was made before the session that has named the epoch.
+      if (fields.epoch !== this.#host.epoch) return this.history(chan, after, limit, direction);
       // Retention has deleted the events before the floor, or there are none yet.
       if (after >= page.floor! - 1) return [];
       const [first, ...rest] = await this.history(chan, page.floor! - 1, limit);
