@@ -84,7 +84,10 @@ impl Default for Shape {
 impl Cluster {
     /// Starts three nodes on loopback and waits until they are healthy.
     pub(super) fn start(throng: &Path) -> Result<Self> {
-        Self::start_with(throng, Shape::default())
+        let cluster = Self::start_with(throng, Shape::default())?;
+        // Shards can serve before the metadata is founded, and commands for the cluster are refused until then.
+        http::settle(cluster.nodes[0].ops.parse()?)?;
+        Ok(cluster)
     }
 
     /// Like [`Cluster::start`], with other options.
