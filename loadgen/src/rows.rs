@@ -154,7 +154,7 @@ impl Latencies {
     }
 }
 
-/// What the sessions of one transport saw in a phase. A delivery counts for the transport of its receiver.
+/// The latencies of one transport in a phase. A delivery counts for the transport of its receiver.
 #[derive(Debug, Serialize)]
 pub(crate) struct TransportRow {
     pub(crate) phase: &'static str,

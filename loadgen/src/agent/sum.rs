@@ -23,7 +23,7 @@ use crate::{merge, output, slo};
 /// requested load for too long.
 const OVERLAP_MIN: f64 = 0.9;
 
-/// What the command line asks for as results.
+/// The outputs that were requested on the command line.
 pub(super) struct Outputs<'a> {
     pub(super) slo: &'a [Objective],
     pub(super) json: &'a Option<PathBuf>,

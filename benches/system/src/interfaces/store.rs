@@ -16,7 +16,7 @@ use throng_rig::wait::PATIENCE;
 
 use super::cost::Cost;
 
-/// What the person has in the small store: direct chats, members of a group, and messages in a channel.
+/// The person's data in the small store: direct chats, members of a group, and messages in a channel.
 const OWN_CHATS: u32 = 50;
 const MEMBERS: u32 = 200;
 const MESSAGES: u32 = 400;

@@ -1,4 +1,4 @@
-//! What a plan has measured, and what it only assumes.
+//! The measurements and the assumptions behind a plan.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! What a session costs over each transport. A search has too few sessions to measure that, and often only one transport.
+//! The cost of a session over each transport. A search has too few sessions to measure it, and often only one transport.
 
 use std::collections::BTreeMap;
 

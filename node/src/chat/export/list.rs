@@ -17,7 +17,7 @@ use super::server::Server;
 /// The list of a tenant lacks the channels of the last second.
 const LIST_DELAY: Duration = Duration::from_secs(2);
 
-/// What the export needs of a line.
+/// The fields of a line that the export reads.
 #[derive(Deserialize)]
 pub(super) struct Planned {
     pub(super) id: String,
