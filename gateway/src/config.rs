@@ -75,8 +75,9 @@ pub enum Routers {
 
 /// Configuration common to the loops of all transports.
 pub struct LoopConfig {
-    /// The time between two turns of a busy TCP loop, or zero. A QUIC loop never sleeps, because its socket could overflow.
-    pub beat: Duration,
+    /// The longest time for which a busy TCP loop leaves its clients unread. A QUIC loop never does, because its socket could
+    /// overflow.
+    pub tick_max: Duration,
     /// Thread name, for logs and profilers.
     pub name: String,
     /// Random id of this run of the loop.

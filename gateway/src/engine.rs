@@ -6,12 +6,12 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use throng_base::{Beat, Instant, Key};
+use throng_base::{Instant, Key};
 use throng_gateway_core::{Gateway, Output, Phase};
 use throng_runtime::{Clock, state_files_max, unix_millis};
 use throng_wire::Code;
 use throng_wire::code::CODES;
-use throng_wire::link::{ToGateway, ToRouter};
+use throng_wire::link::ToGateway;
 
 use crate::config::{LoopConfig, Routers, TokenVerifier};
 use crate::handle::attached::Pipes;
@@ -66,7 +66,6 @@ pub(crate) struct Engine {
     inbox: Inbox,
     /// The last turn left inputs in the channel.
     more_inputs: bool,
-    beat: Beat,
     wall_clock_due: Instant,
     pub(crate) carried: Carried,
     /// `None` if the loop measures no times.
@@ -86,7 +85,7 @@ pub(crate) struct Carried {
 
 impl Engine {
     pub(crate) fn new(config: LoopConfig, inbox: Inbox) -> std::io::Result<Self> {
-        let clock = Clock::new();
+        let clock = Clock::aligned(); // for the ticks of decision 0104
         let home = config.machine.home;
         let meter = config.objective.map(|objective| {
             Meter::new(clock, &inbox.stats, inbox.thread_kind, objective, home, config.followed)
@@ -111,7 +110,6 @@ impl Engine {
             pipes: Pipes::default(),
             inbox,
             more_inputs: false,
-            beat: Beat::new(config.beat),
             wall_clock_due: now + WALL_CLOCK_EVERY,
             carried: Carried::default(),
             meter,
@@ -119,8 +117,7 @@ impl Engine {
     }
 
     /// Returns how long the loop may wait for events, at most `timeout`. Call [`Engine::begin_turn`] after that wait.
-    pub(crate) fn begin_wait(&mut self, now: Instant, timeout: Duration, is_behind: bool) -> Duration {
-        let reading = Reading { is_behind, is_paused: self.is_congested() };
+    pub(crate) fn begin_wait(&mut self, now: Instant, timeout: Duration, reading: Reading) -> Duration {
         self.meter.as_mut().map_or(timeout, |meter| meter.absence.begin_wait(now, timeout, reading))
     }
 
@@ -277,9 +274,6 @@ impl Engine {
                 Output::Authenticate { session, token, .. } => self.tokens.push_back((session, token)),
                 Output::ToRouter { node, message } => {
                     self.measure(|meter| meter.note_request(now, &message));
-                    if let ToRouter::Request(request) = &message {
-                        self.beat.handle_request(request.user.slot().0);
-                    }
                     #[cfg(feature = "faults")]
                     if let Some(faults) = &mut self.faults {
                         let messages = faults.pass(now, &mut self.machine, (node, message));
@@ -345,14 +339,6 @@ impl Engine {
     pub(crate) fn end_turn(&mut self, began: Instant) {
         let deliveries = self.machine.counters().deliveries;
         self.measure(|meter| meter.end_turn(began, deliveries));
-    }
-
-    /// Lets a busy loop sleep until its next beat, unless the turn has left work behind.
-    pub(crate) fn keep_beat(&mut self, began: Instant) {
-        let now = self.clock.now();
-        if let Some(beat) = self.beat.end_turn(began, now).filter(|_| self.poll_timeout(now) > now) {
-            self.clock.sleep_until(beat);
-        }
     }
 
     fn measure(&mut self, note: impl FnOnce(&mut Meter)) {

@@ -89,8 +89,6 @@ pub(crate) struct Inbound {
     /// Number of messages whose types only newer programs know.
     unknown: u64,
     connections: Slab<Connection>,
-    /// Whether a read may have left bytes in a socket. The loop resets it after each turn.
-    pub(crate) is_behind: bool,
 }
 
 impl Inbound {
@@ -116,7 +114,6 @@ impl Inbound {
             refusals,
             unknown: 0,
             connections,
-            is_behind: false,
         }
     }
 
@@ -287,7 +284,6 @@ impl Inbound {
             Ok(None) => unknown += 1,
             Err(error) => malformed = Some(error),
         });
-        self.is_behind |= connection.link.is_behind();
         self.unknown += unknown;
         let mut keep = malformed.is_none();
         let mut frames = frames.into_iter();

@@ -13,7 +13,6 @@
 //! shard of another loop goes there through that loop's queue (`handle/siblings.rs`).
 
 mod asks;
-mod deferral;
 mod driver;
 mod error;
 mod gateways;

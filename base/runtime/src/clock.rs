@@ -31,11 +31,6 @@ impl Clock {
         Instant::ZERO + self.origin.elapsed()
     }
 
-    /// Blocks the thread until this time.
-    pub fn sleep_until(&self, at: Instant) {
-        std::thread::sleep(at.since(self.now()));
-    }
-
     /// Converts an instant to the standard library's type.
     pub fn to_std(&self, at: Instant) -> std::time::Instant {
         self.origin + Duration::from_nanos(at.0)

@@ -67,8 +67,6 @@ pub struct FrameLink {
     tls: Option<Box<Session>>,
     /// Received plaintext.
     incoming: BytesMut,
-    /// The bytes that the last read took from the socket.
-    last_read: usize,
     /// Plaintext to send.
     outgoing: BytesMut,
     limits: LinkLimits,
@@ -84,16 +82,7 @@ impl FrameLink {
     pub fn new(stream: Stream, tls: Option<Session>, limits: LinkLimits) -> Self {
         let incoming = BytesMut::new();
         let outgoing = BytesMut::new();
-        Self {
-            stream,
-            tls: tls.map(Box::new),
-            incoming,
-            last_read: 0,
-            outgoing,
-            limits,
-            blocked: false,
-            watched: None,
-        }
+        Self { stream, tls: tls.map(Box::new), incoming, outgoing, limits, blocked: false, watched: None }
     }
 
     /// Returns the name in the peer's certificate; `None` before the handshake is done, and without TLS.
@@ -117,7 +106,6 @@ impl FrameLink {
     /// # Errors
     /// The link is over and has to be dropped.
     pub fn read(&mut self, mut on_frame: impl FnMut(&[u8])) -> Result<(), LinkError> {
-        self.last_read = 0;
         let is_open = match self.tls {
             None => self.receive()?,
             Some(_) => self.receive_sealed()?,
@@ -134,18 +122,13 @@ impl FrameLink {
         if is_open { Ok(()) } else { Err(LinkError::Closed) }
     }
 
-    /// Whether the last read was so large that it may have left bytes in the socket.
-    pub fn is_behind(&self) -> bool {
-        self.last_read >= LINK_READ_BYTES / 2
-    }
-
     /// Reads plaintext; returns `false` at the end of the stream.
     fn receive(&mut self) -> Result<bool, LinkError> {
         let room = LINK_READ_BYTES.max(self.wanted()?.saturating_sub(self.incoming.len()));
         self.incoming.reserve(room);
         let outcome = self.stream.append_to(&mut self.incoming, room);
         if let Ok(Read::Bytes(bytes)) = outcome {
-            self.last_read = counted(bytes);
+            counted(bytes);
         }
         if self.incoming.starts_with(&TLS_HANDSHAKE) {
             return Err(LinkError::UnexpectedTls);
@@ -160,7 +143,7 @@ impl FrameLink {
         let received = session.received();
         received.reserve(LINK_READ_BYTES);
         match self.stream.append_to(received, LINK_READ_BYTES).map_err(LinkError::Io)? {
-            Read::Bytes(bytes) => self.last_read = counted(bytes),
+            Read::Bytes(bytes) => _ = counted(bytes),
             Read::Blocked => return Ok(true),
             Read::Closed => return Ok(false),
         }
@@ -338,14 +321,12 @@ mod tests {
         let sizes = [20_000usize, 3 << 20, 16_384, 100_000];
         let mut queued = 0;
         let mut seen = Vec::new();
-        let mut was_behind = false;
         for _ in 0..100_000 {
             if queued < sizes.len() && near.queue(frame(&vec![queued as u8; sizes[queued]])).is_ok() {
                 queued += 1;
             }
             near.flush().expect("open");
             far.read(|payload| seen.push((payload[0], payload.len()))).expect("open");
-            was_behind |= far.is_behind();
             if seen.len() == sizes.len() {
                 break;
             }
@@ -353,8 +334,6 @@ mod tests {
         assert_eq!(seen, (0u8..).zip(sizes).collect::<Vec<_>>());
         assert!(!near.wants_write() && near.outgoing_len() == 0);
         assert!(near.outgoing.capacity() <= LINK_KEEP_BYTES && far.incoming.capacity() <= LINK_KEEP_BYTES);
-        far.read(|_| {}).expect("open");
-        assert!(was_behind && !far.is_behind());
     }
 
     #[test]

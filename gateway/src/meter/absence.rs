@@ -1,7 +1,7 @@
 //! Bounds the time that input waits before a loop reads it, by the time in which the loop was not ready to read.
 //!
 //! ```text
-//!   polled ── turn, beat ──► asleep ── idle ──► due ── overslept ──► polled
+//!   polled ── turn, tick ──► asleep ── idle ──► due ── overslept ──► polled
 //!          ╰──── counts ────╯       ╰─ does not ─╯  ╰──── counts ────╯
 //! ```
 //!

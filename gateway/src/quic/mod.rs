@@ -34,6 +34,7 @@ use crate::limits::{
     QUIC_HANDSHAKE_MIN, QUIC_HANDSHAKES_MAX, QUIC_HANDSHAKES_SHORT, QUIC_RETRY_ABOVE, QUIC_STOP_LINGER,
     READ_BUFFER_BYTES,
 };
+use crate::meter::Reading;
 use session::Sessions;
 
 const SOCKET: u64 = 0;
@@ -157,7 +158,8 @@ impl QuicLoop {
         }
         let now = self.engine.clock.now();
         let is_behind = self.endpoint.backlog(now).is_some() || !self.sessions.unread.is_empty();
-        let timeout = self.engine.begin_wait(now, self.timeout(now), is_behind);
+        let reading = Reading { is_behind, is_paused: self.engine.is_congested() };
+        let timeout = self.engine.begin_wait(now, self.timeout(now), reading);
         self.poller.wait(events, Some(timeout))?;
         let now = self.engine.begin_turn();
         for event in events {

@@ -26,7 +26,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use rustls::ServerConfig;
-use throng_base::{Instant, Key};
+use throng_base::{Instant, Key, Tick};
 use throng_gateway_core::{Denial, Transport};
 use throng_runtime::latency::ThreadKind;
 use throng_runtime::limits::EVENTS_MAX;
@@ -42,6 +42,7 @@ use crate::limits::{
     ACCEPT_PAUSE, ACCEPTS_PER_TURN, DESCRIPTORS_SPARED, EVENTS_PER_SETTLE, READ_BUFFER_BYTES, REOPEN_PAUSE,
     TLS_RECORD_BYTES,
 };
+use crate::meter::Reading;
 use connection::{Connection, Io, Progress, Rules};
 use line::{Line, Place};
 
@@ -74,8 +75,9 @@ pub fn spawn_tcp(mut config: LoopConfig, options: TcpOptions) -> io::Result<Gate
     let waker = Waker::new()?;
     let (handle, inbox) = GatewayHandle::new(config.id, ThreadKind::WebSocket, Wake::Epoll(waker.clone()));
     let name = config.name.clone();
+    let tick = Tick::new(config.tick_max);
     let engine = Engine::new(config, inbox)?;
-    let mut tcp_loop = TcpLoop::new(engine, waker, options)?;
+    let mut tcp_loop = TcpLoop::new(engine, waker, tick, options)?;
     let thread = std::thread::Builder::new().name(name).spawn(move || tcp_loop.run())?;
     Ok(GatewayThread::new(handle, thread))
 }
@@ -83,8 +85,11 @@ pub fn spawn_tcp(mut config: LoopConfig, options: TcpOptions) -> io::Result<Gate
 struct TcpLoop {
     engine: Engine,
     waker: Waker,
-    /// Watches only the waker and the routers. A congested loop waits on this.
+    /// Watches only the waker and the routers. A loop waits on this while it is congested, and between its ticks.
     quiet_poller: Poller,
+    tick: Tick,
+    /// The tick until which clients are not read.
+    reads_at: Option<Instant>,
     /// `None` during a drain, unless there are other gateways to name.
     listener: Option<TcpListener>,
     /// Address of the listener, to open it again.
@@ -102,7 +107,7 @@ struct TcpLoop {
 }
 
 impl TcpLoop {
-    fn new(engine: Engine, waker: Waker, options: TcpOptions) -> io::Result<Self> {
+    fn new(engine: Engine, waker: Waker, tick: Tick, options: TcpOptions) -> io::Result<Self> {
         let sockets = Sockets::new(options.backend)?;
         let quiet_poller = Poller::new()?;
         for poller in [sockets.poller(), &quiet_poller] {
@@ -116,6 +121,8 @@ impl TcpLoop {
             engine,
             waker,
             quiet_poller,
+            tick,
+            reads_at: None,
             address: options.listener.local_addr()?,
             listener: Some(options.listener),
             accept_paused_until: None,
@@ -139,13 +146,7 @@ impl TcpLoop {
     }
 
     fn turn(&mut self, events: &mut Vec<Event>) -> io::Result<Control> {
-        let now = self.engine.clock.now();
-        let timeout = self.engine.begin_wait(now, self.timeout(now), events.len() >= EVENTS_MAX);
-        if self.engine.is_congested() {
-            self.quiet_poller.wait(events, Some(timeout))?;
-        } else {
-            self.io.sockets.wait(events, timeout)?;
-        }
+        self.wait(events)?;
         let now = self.engine.begin_turn();
         for batch in events.chunks(EVENTS_PER_SETTLE) {
             self.read_ahead(batch);
@@ -167,10 +168,31 @@ impl TcpLoop {
         self.call_up(now);
         self.tend_listener(now)?;
         // More events, or more connections, may be waiting.
-        if events.len() < EVENTS_PER_SETTLE && events.iter().all(|event| event.token != LISTENER) {
-            self.engine.keep_beat(now);
-        }
+        let has_more = events.len() >= EVENTS_MAX || events.iter().any(|event| event.token == LISTENER);
+        self.reads_at = self.tick.end_turn(now).filter(|_| !has_more).or(self.reads_at);
         Ok(Control::Run)
+    }
+
+    /// Waits for the next events. Before the tick, those of clients are not among them.
+    fn wait(&mut self, events: &mut Vec<Event>) -> io::Result<()> {
+        let now = self.engine.clock.now();
+        // At the tick this is zero, so that the meter learns that nothing is left unread.
+        let timeout = self.reads_at.map_or(Duration::MAX, |at| at.since(now)).min(self.timeout(now));
+        self.reads_at.take_if(|at| *at <= now);
+        let is_paused = self.reads_at.is_some() || self.engine.is_congested();
+        let reading = Reading { is_behind: events.len() >= EVENTS_MAX, is_paused };
+        let timeout = self.engine.begin_wait(now, timeout, reading);
+        if !is_paused {
+            return self.io.sockets.wait(events, timeout);
+        }
+        // With io_uring, each client that sends interrupts the wait.
+        loop {
+            let left = (now + timeout).since(self.engine.clock.now());
+            self.quiet_poller.wait(events, Some(left))?;
+            if !events.is_empty() || self.engine.clock.now() >= now + timeout {
+                return Ok(());
+            }
+        }
     }
 
     /// Gives free handshake slots to waiting clients.
@@ -303,6 +325,9 @@ impl TcpLoop {
     fn handle_session_event(&mut self, key: Key, event: &Event, now: Instant) {
         let Some(connection) = connection_mut(&mut self.connections, key) else { return };
         connection.fired();
+        if event.readable {
+            self.tick.handle_input(key.index);
+        }
         let mut progress = Progress::Open;
         if event.readable && self.rules.tls.is_some() && connection.is_new() {
             progress = self.line_up(key, now);

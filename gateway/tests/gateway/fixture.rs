@@ -79,7 +79,7 @@ pub(crate) fn config(machine: GatewayConfig, routers: Routers) -> LoopConfig {
         seed,
         routers,
         verifier: Arc::new(Tokens),
-        beat: Duration::ZERO,
+        tick_max: Duration::ZERO,
         followed: None,
         objective: Some(Duration::from_millis(50)),
     }

@@ -204,8 +204,14 @@ pub const RETRY: core::time::Duration = core::time::Duration::from_millis(5);
 /// on a loaded local disk, and short compared with a commit between sites. A large entry does not wait.
 pub const GATHER_MAX: core::time::Duration = core::time::Duration::from_millis(5);
 
-/// The default time between two rounds of proposals in a busy loop.
-pub const COMMIT_DELAY: core::time::Duration = core::time::Duration::from_millis(5);
+/// The longest tick of a busy loop, by default.
+pub const COMMIT_DELAY: core::time::Duration = core::time::Duration::from_millis(4);
+
+/// A round waits for the batches of other gateways for at most this part of a tick: half a millisecond by default.
+pub const GATHERS_PER_TICK: u32 = 8;
+
+/// Followers of a busy loop learn of a commit with its next round, or else this many ticks after the last.
+pub const COMMITS_HELD_TICKS: u32 = 2;
 
 /// How long a read mark, or the tick of a shard's inboxes, may wait for another entry of its group.
 pub const UNHURRIED_WAIT: core::time::Duration = core::time::Duration::from_millis(200);

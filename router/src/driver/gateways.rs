@@ -1,7 +1,5 @@
 //! A loop's gateways, with their leases and their offers to send notifications.
 
-use std::time::Duration;
-
 use throng_base::{Instant, Key};
 use throng_router_core::loops::LoopId;
 use throng_wire::discovery::GatewayReport;
@@ -16,20 +14,14 @@ use crate::limits::RETRY_FULL;
 
 impl Driver {
     /// Handles a message that concerns this loop.
-    pub(super) fn handle_gateway(
-        &mut self,
-        now: Instant,
-        deferred: Duration,
-        gateway: GatewayId,
-        message: ToRouter,
-    ) {
+    pub(super) fn handle_gateway(&mut self, now: Instant, gateway: GatewayId, message: ToRouter) {
         match message {
             ToRouter::Report { report, wants_list } => self.handle_report(now, gateway, report, wants_list),
             ToRouter::PushOffer if self.gateways.contains_key(&gateway) => self.note_push_offer(now, gateway),
             ToRouter::Push { report } if self.push_link() == Some(gateway) => {
                 self.router.handle_push(now, report)
             }
-            message => self.router.handle_deferred(now, deferred, gateway, message),
+            message => self.router.handle_gateway(now, gateway, message),
         }
     }
 

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
-use std::time::Duration;
 
 use throng_base::{Instant, Key};
 use throng_router_core::PeerMessage;
@@ -70,7 +69,7 @@ impl Driver {
                     let mut is_complete = true;
                     for message in messages {
                         loops.route_gateway(message, |to, message| match to == own {
-                            true => self.handle_gateway(now, Duration::ZERO, gateway, message),
+                            true => self.handle_gateway(now, gateway, message),
                             false => {
                                 is_complete &= self.siblings.relay(to, Passed::FromGateway(gateway, message))
                             }
@@ -109,7 +108,7 @@ impl Driver {
         self.router.handle_peer(now, node, message);
     }
 
-    pub(super) fn handle_sibling(&mut self, now: Instant, deferred: Duration, from: LoopId, message: Passed) {
+    pub(super) fn handle_sibling(&mut self, now: Instant, from: LoopId, message: Passed) {
         match message {
             Passed::Machine(message) => self.router.handle_sibling(now, message),
             Passed::Link(link) => {
@@ -121,7 +120,7 @@ impl Driver {
                 self.gateways.insert(gateway, GatewayOut::new(Reach::Relayed(from, key)));
                 self.router.handle_gateway_up(now, gateway);
             }
-            Passed::FromGateway(gateway, message) => self.handle_gateway(now, deferred, gateway, message),
+            Passed::FromGateway(gateway, message) => self.handle_gateway(now, gateway, message),
             Passed::GatewayDown(gateway) => self.gateway_down(now, gateway),
             Passed::ToGateway(gateway, key, batch) if self.is_current(gateway, key) => {
                 for message in batch {

@@ -32,7 +32,6 @@ use throng_wire::push::PushNotice;
 use throng_wire::{Code, Epoch, NodeId, ShardId};
 
 use crate::asks::Asks;
-use crate::deferral::Deferral;
 use crate::error::RouterError;
 use crate::gateways::{GatewayOut, Gateways, Reach};
 use crate::handle::siblings::{FromSibling, Passed, Siblings};
@@ -111,9 +110,6 @@ pub struct Driver {
     pages: Option<PageMeter>,
     poller: Poller,
     waker: Waker,
-    deferral: Deferral,
-    /// The round for which sends were deferred before this turn.
-    deferred_to: Option<Instant>,
     siblings: Siblings,
     peers: Peers,
     inbound: Inbound,
@@ -161,7 +157,7 @@ impl Driver {
         RecoveredRouter(mut router): RecoveredRouter,
         drivers: StorageDrivers,
         clock: Clock,
-        LoopInputs { id, queue: inputs, waker, deferral }: LoopInputs,
+        LoopInputs { id, queue: inputs, waker }: LoopInputs,
         handle: &RouterHandle,
     ) -> std::io::Result<Self> {
         let loops = handle.loops();
@@ -214,8 +210,6 @@ impl Driver {
             pages,
             poller,
             waker,
-            deferral,
-            deferred_to: None,
             inputs,
             siblings: Siblings::new(id, handle.clone()),
             peers,
@@ -248,21 +242,12 @@ impl Driver {
             let now = self.clock.now();
             let timeout = self.timeout(now);
             self.last_turn.1 = timeout.unwrap_or_default();
-            let (round, room) = self.router.next_round().unwrap_or_default();
-            let (waited, has_deferred) = self.deferral.during(room, || self.poller.wait(&mut ready, timeout));
-            waited.map_err(RouterError::Poller)?;
-            self.deferred_to = has_deferred.then_some(round);
+            self.poller.wait(&mut ready, timeout).map_err(RouterError::Poller)?;
             self.turn(&ready);
             if let Some(end) = self.stop.take() {
                 let end = end.map_err(|known| cause(&self.inputs, known));
                 self.finish(end.is_ok());
                 return end;
-            }
-            let beat = self.router.end_turn(self.last_turn.0, self.clock.now());
-            let is_behind =
-                core::mem::take(&mut self.inbound.is_behind) || self.inputs.len() >= INPUTS_PER_TURN / 2;
-            if let Some(beat) = beat.filter(|_| !is_behind) {
-                self.clock.sleep_until(beat);
             }
         }
     }
@@ -306,6 +291,7 @@ impl Driver {
         }
         self.meter.drained(now);
         self.flush(now);
+        self.router.end_turn(now);
         self.meter.end_turn(now);
         if let Some(pages) = &self.pages {
             pages.end_turn(now);
@@ -349,20 +335,12 @@ impl Driver {
             .map(|at| at.since(now))
     }
 
-    /// The part of an input's time in the queue that it would have waited for its round anyway. It is no sign of a late loop.
-    fn deferred(&self, now: Instant, handed: std::time::Instant) -> Duration {
-        self.deferred_to.map_or(Duration::ZERO, |round| round.min(now).since(self.clock.from_std(handed)))
-    }
-
     fn handle_inputs(&mut self, now: Instant) {
         for _ in 0..INPUTS_PER_TURN {
             let Ok(input) = self.inputs.try_recv() else { return };
             match input {
-                RouterInput::Sibling(FromSibling(from, messages, handed)) => {
-                    let deferred = self.deferred(now, handed);
-                    messages
-                        .into_iter()
-                        .for_each(|message| self.handle_sibling(now, deferred, from, message));
+                RouterInput::Sibling(FromSibling(from, messages)) => {
+                    messages.into_iter().for_each(|message| self.handle_sibling(now, from, message));
                 }
                 RouterInput::Persisted(token) => self.router.handle_persisted(now, token),
                 RouterInput::Written(token) => self.router.handle_written(token),
@@ -394,11 +372,8 @@ impl Driver {
                     self.router.handle_gateway_up(now, gateway);
                 }
                 RouterInput::Gateway(gateway, messages, handed) => {
-                    let deferred = self.deferred(now, handed);
-                    self.meter.note_messages(now, handed + deferred, &messages);
-                    messages
-                        .into_iter()
-                        .for_each(|message| self.handle_gateway(now, deferred, gateway, message));
+                    self.meter.note_messages(now, handed, &messages);
+                    messages.into_iter().for_each(|message| self.handle_gateway(now, gateway, message));
                 }
                 RouterInput::GatewayDown(gateway) => self.gateway_down(now, gateway),
                 RouterInput::Gateways(reply) => reply(self.leases.list(now)),

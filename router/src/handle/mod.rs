@@ -28,10 +28,9 @@ use throng_wire::push::PushReport;
 use throng_wire::{Code, NodeId, ShardId};
 
 use crate::asks::Operated;
-use crate::deferral::Deferral;
 use crate::error::RouterError;
 use crate::gateways::GatewaySink;
-use crate::handle::siblings::{FromSibling, Passed};
+use crate::handle::siblings::FromSibling;
 use crate::limits::{CAUSE_WAIT, INPUTS_MAX, REPORTS_MAX};
 use crate::status::RouterStatus;
 
@@ -106,19 +105,6 @@ pub enum RouterInput {
     Stop,
 }
 
-impl RouterInput {
-    /// The number of its messages if all are sends, or else 0.
-    fn deferrable(&self) -> usize {
-        match self {
-            Self::Gateway(_, messages, _) if messages.iter().all(ToRouter::is_send) => messages.len(),
-            Self::Sibling(FromSibling(_, messages, _)) if messages.iter().all(Passed::is_send) => {
-                messages.len()
-            }
-            _ => 0,
-        }
-    }
-}
-
 /// The result of a command for the metadata group.
 pub type MetaReply = Result<MetaDone, MetaError>;
 
@@ -147,7 +133,6 @@ pub struct RouterHandle {
 pub struct LoopHandle {
     inputs: Sender<RouterInput>,
     waker: Waker,
-    deferral: Deferral,
 }
 
 /// A loop's end of its [`LoopHandle`].
@@ -155,7 +140,6 @@ pub struct LoopInputs {
     pub(crate) id: LoopId,
     pub(crate) queue: Receiver<RouterInput>,
     pub(crate) waker: Waker,
-    pub(crate) deferral: Deferral,
 }
 
 impl RouterHandle {
@@ -167,9 +151,8 @@ impl RouterHandle {
         let pair = |id| {
             let (inputs, queue) = bounded(INPUTS_MAX + REPORTS_MAX);
             let waker = Waker::new()?;
-            let deferral = Deferral::default();
-            let handle = LoopHandle { inputs, waker: waker.clone(), deferral: deferral.clone() };
-            Ok((handle, LoopInputs { id, queue, waker, deferral }))
+            let handle = LoopHandle { inputs, waker: waker.clone() };
+            Ok((handle, LoopInputs { id, queue, waker }))
         };
         let (handles, inputs): (Vec<_>, _) = loops.ids().map(pair).collect::<std::io::Result<_>>()?;
         Ok((Self { loops, handles: handles.into(), latencies: Latencies::default() }, inputs))
@@ -266,9 +249,7 @@ impl LoopHandle {
         if self.inputs.len() >= INPUTS_MAX {
             return Err(Full(input));
         }
-        let sends = input.deferrable();
         match self.inputs.try_send(input) {
-            Ok(()) if self.deferral.defer(sends) => Ok(()),
             Ok(()) => {
                 self.waker.wake();
                 Ok(())

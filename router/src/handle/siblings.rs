@@ -2,7 +2,6 @@
 //! keeps them while the sibling's queue is full.
 
 use std::net::SocketAddr;
-use std::time::Instant;
 
 use throng_base::{Full, Key};
 use throng_router_core::PeerMessage;
@@ -15,8 +14,8 @@ use crate::handle::{RouterHandle, RouterInput};
 use crate::inbound::Moving;
 use crate::limits::{SIBLING_MESSAGES_MAX, SIBLING_RELAYED_MAX};
 
-/// The messages of one turn of another loop, and when it passed them on.
-pub struct FromSibling(pub(crate) LoopId, pub(crate) Vec<Passed>, pub(crate) Instant);
+/// The messages of one turn of another loop.
+pub struct FromSibling(pub(crate) LoopId, pub(crate) Vec<Passed>);
 
 /// One message for another loop. A key names a gateway's link at the loop that has it.
 pub(crate) enum Passed {
@@ -33,12 +32,6 @@ pub(crate) enum Passed {
     CutOff(GatewayId, Key),
     /// The sender has refused a message of a link.
     Refused(Key, &'static str),
-}
-
-impl Passed {
-    pub(crate) fn is_send(&self) -> bool {
-        matches!(self, Self::FromGateway(_, message) if message.is_send())
-    }
 }
 
 /// The way to the other loops.
@@ -88,10 +81,8 @@ impl Siblings {
             if messages.is_empty() {
                 continue;
             }
-            let input =
-                RouterInput::Sibling(FromSibling(self.own, core::mem::take(messages), Instant::now()));
-            if let Err(Full(RouterInput::Sibling(FromSibling(_, back, _)))) =
-                self.handle.of(to).try_send(input)
+            let input = RouterInput::Sibling(FromSibling(self.own, core::mem::take(messages)));
+            if let Err(Full(RouterInput::Sibling(FromSibling(_, back)))) = self.handle.of(to).try_send(input)
             {
                 *messages = back;
             }

@@ -273,7 +273,7 @@ impl Plan<'_> {
             machine: self.machine.clone(),
             seed: random_u64()?,
             routers: self.routers(id, &name),
-            beat: self.config.commit_delay,
+            tick_max: self.config.commit_delay,
             verifier: Arc::clone(&self.verifier),
             followed: self.config.traces.as_ref().map(|traces| Arc::clone(&traces.followed)),
             objective: self.config.latency.is_recorded.then_some(self.config.latency.objective),

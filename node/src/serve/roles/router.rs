@@ -473,7 +473,7 @@ impl Plan {
         inputs: Vec<LoopInputs>,
     ) -> Result<(Vec<LoopThread>, SocketAddr), Failure> {
         let listen = self.config.peer_listen;
-        let clock = Clock::aligned(); // for the rounds of decision 0104
+        let clock = Clock::new();
         let listener = bind(listen)?;
         let address = listener.local_addr().map_err(|e| not_listening(listen, e))?;
         let routers = self.recover(&opened, found, clock)?;

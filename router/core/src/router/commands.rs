@@ -81,7 +81,7 @@ impl<S: StateRead> Router<S> {
         let Request { id, tenant, user, device, .. } = request;
         let is_arrival = matches!(request.op, Op::Read(frame::Read { is_arrival: true, .. }));
         if !is_arrival {
-            self.rounds.handle_request(user);
+            self.rounds.handle_request(self.now, link.gateway, user);
         }
         if !is_arrival && request.op.slot(&user) == user.slot() && !self.is_full(shard) {
             // A command of the user finds the inbox as its sessions know it.
@@ -379,7 +379,7 @@ impl<S: StateRead> Router<S> {
         if let Err(cause) = counted {
             return self.outputs.refuse(&link, id, cause, BUSY_RETRY_MS);
         }
-        let since = self.rounds.arrival(self.now);
+        let since = self.now;
         let mut bytes = 0;
         self.push_within(shard, wait, Waiter::Request { link, id, counted_as, since }, |entry| {
             let before = entry.bytes();

@@ -35,7 +35,7 @@ pub struct RouterConfig {
     pub body_max: usize,
     /// How much the machines of all loops keep in memory.
     pub memory: MemoryLimits,
-    /// Time between two rounds of proposals while several users send at once.
+    /// The longest tick of the gateways.
     pub commit_delay: Duration,
     /// Maximum age of a change before a flush batch is cut, unless the loop is [busy](crate::limits::BUSY_FLUSH_AGES).
     pub flush_age: Duration,

@@ -522,7 +522,8 @@ impl<S: StateRead> Router<S> {
         [
             self.groups.poll_timeout(),
             self.retry_at,
-            self.rounds.next_round(self.now),
+            self.rounds.gathers_until(self.now),
+            self.rounds.holds_commits_until(self.now),
             self.gathering.values().min().copied(),
             flush,
             self.exchange.poll_timeout(),
@@ -657,12 +658,14 @@ impl<S: StateRead> Router<S> {
             return Ok(true);
         }
         // Proposals go before the outputs of the groups, so that they are part of the same group commit.
-        let holds = self.rounds.holds(self.now);
-        self.groups.hold_commits(holds);
-        if !holds && self.propose_all() {
-            self.rounds.handle_proposed(self.now);
-            return Ok(true);
+        if self.rounds.gathers_until(self.now).is_none() {
+            let has_proposed = self.propose_all();
+            self.rounds.handle_round(self.now, has_proposed);
+            if has_proposed {
+                return Ok(true);
+            }
         }
+        self.groups.hold_commits(self.rounds.holds_commits(self.now));
         if let Some(output) = self.groups.poll_output() {
             self.handle_store(output)?;
             return Ok(true);

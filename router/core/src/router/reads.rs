@@ -107,7 +107,7 @@ impl<S: StateRead> Router<S> {
         if self.is_fresh_enough(request)? {
             return self.answer_read(reading);
         }
-        self.rounds.handle_request(request.user);
+        self.rounds.handle_request(self.now, link.gateway, request.user);
         match self.needs_news(shard, request) {
             true => self.read_after_news(shard, link, reading.request),
             false => self.queue_read(shard, link, reading.request),

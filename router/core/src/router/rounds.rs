@@ -1,112 +1,92 @@
-//! Lets a busy loop propose in rounds ([decision 0104](../../../../docs/decisions/0104-busy-loops-propose-in-rounds.md)).
+//! Lets a busy loop propose all requests of a tick together
+//! ([decision 0104](../../../../docs/decisions/0104-a-message-waits-once.md)).
 
 use core::time::Duration;
 
-use throng_base::{Beat, Instant};
+use throng_base::{Instant, Tick};
 use throng_storage_core::state::StateRead;
 use throng_wire::ids::UserId;
-use throng_wire::link::{GatewayId, ToRouter};
+use throng_wire::link::GatewayId;
 
 use super::Router;
-use crate::limits::{ROUND_REQUESTS_MAX, UNHURRIED_WAIT};
+use crate::limits::{COMMITS_HELD_TICKS, GATHERS_PER_TICK, ROUND_REQUESTS_MAX, UNHURRIED_WAIT};
 
 /// The requests that have arrived since the last round.
-#[derive(Debug, Default)]
-struct Waiting {
-    count: usize,
-    first_user: Option<UserId>,
-    has_other_users: bool,
+#[derive(Debug)]
+struct Gathering {
+    until: Instant,
+    requests: usize,
+    /// One bit for each of their gateways.
+    gateways: u64,
 }
 
 #[derive(Debug, Default)]
 pub(super) struct Rounds {
-    delay: Duration,
-    /// An entry needs four turns: its proposal, the append, the sync and the quorum. So a round lasts four beats.
-    beat: Beat,
-    /// When the last round with several users began. All that is proposed in that turn belongs to it.
-    shared_at: Option<Instant>,
-    waiting: Waiting,
-    /// How long the driver has deferred the request that is being handled.
-    deferred: Duration,
+    /// It follows the same rule as that of the gateways, whose requests it counts.
+    tick: Tick,
+    gathering: Option<Gathering>,
+    /// The gateways of the last two rounds. With only one, a round that was cut short would split all later ones.
+    expected: [u64; 2],
+    /// When the last round began. All that is proposed in that turn belongs to it.
+    proposed_at: Instant,
 }
 
 impl<S: StateRead> Router<S> {
-    /// When the next round begins, and how many more sends would only wait for it. A driver may defer these until its next turn,
-    /// which [`Router::poll_timeout`] asks for in time.
-    pub fn next_round(&self) -> Option<(Instant, usize)> {
-        Some((self.rounds.next_round(self.now)?, self.rounds.room()))
-    }
-
-    /// Counts a turn of the driver. Returns the time until which it should sleep, unless it has left inputs in its queue.
-    pub fn end_turn(&mut self, began: Instant, now: Instant) -> Option<Instant> {
-        self.rounds.beat.end_turn(began, now)
-    }
-
-    /// Like [`Router::handle_gateway`]. The time for which a send was `deferred` counts as its wait for the proposal.
-    pub fn handle_deferred(
-        &mut self,
-        now: Instant,
-        deferred: Duration,
-        gateway: GatewayId,
-        message: ToRouter,
-    ) {
-        self.rounds.deferred = deferred;
-        self.handle_gateway(now, gateway, message);
-        self.rounds.deferred = Duration::ZERO;
+    /// Ends a turn of the driver, which began at this time.
+    pub fn end_turn(&mut self, began: Instant) {
+        self.rounds.tick.end_turn(began);
     }
 }
 
 impl Rounds {
-    pub(super) fn new(delay: Duration) -> Self {
-        Self { delay, beat: Beat::new(delay / 2), ..Self::default() }
+    pub(super) fn new(period_max: Duration) -> Self {
+        Self { tick: Tick::new(period_max), ..Self::default() }
     }
 
     /// Counts a request that needs an entry or a read index.
-    pub(super) fn handle_request(&mut self, user: UserId) {
-        self.beat.handle_request(user.slot().0);
-        self.waiting.count += 1;
-        self.waiting.has_other_users |= *self.waiting.first_user.get_or_insert(user) != user;
-    }
-
-    /// Since when the request that is being handled has waited for its round.
-    pub(super) fn arrival(&self, now: Instant) -> Instant {
-        Instant(now.0.saturating_sub(self.deferred.as_nanos() as u64))
+    pub(super) fn handle_request(&mut self, now: Instant, gateway: GatewayId, user: UserId) {
+        self.tick.handle_input(user.slot().0.into());
+        let until = now + self.tick.period() / GATHERS_PER_TICK;
+        let gathering = self.gathering.get_or_insert(Gathering { until, requests: 0, gateways: 0 });
+        gathering.requests += 1;
+        gathering.gateways |= 1 << (gateway.0 % 64);
     }
 
     /// Whether several users have made requests lately.
     pub(super) fn is_shared(&self) -> bool {
-        self.beat.is_shared()
+        self.tick.is_shared()
     }
 
-    /// How long a read mark or a tick may wait for another entry. In a quiet loop, none would come.
+    /// How long a read mark or a tick of inboxes may wait for another entry. In a quiet loop, none would come.
     pub(super) fn unhurried_wait(&self) -> Option<Duration> {
-        self.beat.is_shared().then_some(UNHURRIED_WAIT)
+        self.is_shared().then_some(UNHURRIED_WAIT)
     }
 
-    /// Records that something was proposed.
-    pub(super) fn handle_proposed(&mut self, now: Instant) {
-        if core::mem::take(&mut self.waiting).has_other_users || self.beat.is_on() {
-            self.shared_at = Some(now);
+    /// Records that the requests have had their chance, and whether anything was proposed.
+    pub(super) fn handle_round(&mut self, now: Instant, has_proposed: bool) {
+        if let Some(gathering) = self.gathering.take() {
+            self.expected = [self.expected[1], gathering.gateways];
+        }
+        if has_proposed {
+            self.proposed_at = now;
         }
     }
 
-    /// When the next round may begin, if that is after `now`. It is rounded down to a multiple of the delay, so that loops with
-    /// aligned clocks share their syncs.
-    pub(super) fn next_round(&self, now: Instant) -> Option<Instant> {
-        let delay = if self.beat.is_on() { 2 * self.delay } else { self.delay };
-        let latest = (self.shared_at? + delay).0;
-        Some(Instant(latest - latest.checked_rem(delay.as_nanos() as u64)?))
-            .filter(|next| *next > now && self.waiting.count < ROUND_REQUESTS_MAX)
+    /// Until when proposals wait for the requests of other gateways.
+    pub(super) fn gathers_until(&self, now: Instant) -> Option<Instant> {
+        let Gathering { until, requests, gateways } = *self.gathering.as_ref()?;
+        let missing = (self.expected[0] | self.expected[1]) & !gateways;
+        (until > now && missing != 0 && requests < ROUND_REQUESTS_MAX).then_some(until)
     }
 
-    /// How many more requests would wait for the next round.
-    fn room(&self) -> usize {
-        ROUND_REQUESTS_MAX.saturating_sub(self.waiting.count + 1)
+    /// Until when the announcements of commits wait for the packets of the next round.
+    pub(super) fn holds_commits_until(&self, now: Instant) -> Option<Instant> {
+        let until = self.proposed_at + COMMITS_HELD_TICKS * self.tick.period();
+        (until > now).then_some(until)
     }
 
-    /// Whether proposals have to wait for the next round.
-    pub(super) fn holds(&self, now: Instant) -> bool {
-        self.shared_at != Some(now) && self.next_round(now).is_some()
+    pub(super) fn holds_commits(&self, now: Instant) -> bool {
+        self.proposed_at != now && self.holds_commits_until(now).is_some()
     }
 }
 
@@ -114,36 +94,54 @@ impl Rounds {
 mod tests {
     use super::*;
 
-    /// After a round at 10 ms with the requests of these users.
-    fn after_round(users: &[u8]) -> Rounds {
-        let mut rounds = Rounds::new(Duration::from_millis(5));
-        users.iter().for_each(|user| rounds.handle_request(UserId([*user; 16])));
-        rounds.handle_proposed(Instant::from_millis(10));
+    const NOW: Instant = Instant(200_000_000);
+
+    /// Returns a loop that has had so many requests in 100 ms, from three gateways.
+    fn after(requests: u8) -> Rounds {
+        let mut rounds = Rounds::new(Duration::from_millis(4));
+        let began = Instant::from_millis(100);
+        (0..requests).for_each(|n| rounds.handle_request(began, GatewayId((n % 3).into()), UserId([n; 16])));
+        rounds.tick.end_turn(began);
+        rounds.handle_round(began, true);
         rounds
     }
 
-    #[test]
-    fn only_a_round_of_several_users_delays_the_next_one() {
-        let holds = |users| [10, 11, 14, 15].map(|ms| after_round(users).holds(Instant::from_millis(ms)));
-        assert_eq!(holds(&[1, 1, 1]), [false; 4]);
-        assert_eq!(holds(&[1, 2, 1]), [false, true, true, false]);
+    fn waits_after(rounds: &mut Rounds, gateway: u64) -> bool {
+        rounds.handle_request(NOW, GatewayId(gateway), UserId::NIL);
+        rounds.gathers_until(NOW).is_some()
     }
 
     #[test]
-    fn loops_that_began_at_different_times_have_their_next_round_together() {
-        let now = Instant::from_millis(13);
-        let early = after_round(&[1, 2]);
-        let late = Rounds { shared_at: Some(now), ..after_round(&[1, 2]) };
-        assert_eq!([early, late].map(|rounds| rounds.next_round(now)), [Some(Instant::from_millis(15)); 2]);
+    fn a_busy_loop_waits_for_all_its_gateways_and_a_quiet_one_for_none() {
+        let mut busy = after(200);
+        assert_eq!([0, 0, 2, 1].map(|gateway| waits_after(&mut busy, gateway)), [true, true, true, false]);
+        assert!(!waits_after(&mut after(50), 0));
     }
 
     #[test]
-    fn a_full_round_does_not_wait() {
-        let mut rounds = after_round(&[1, 2]);
-        assert_eq!(rounds.room(), ROUND_REQUESTS_MAX - 1);
-        (0..rounds.room()).for_each(|_| rounds.handle_request(UserId::NIL));
-        assert!(rounds.holds(Instant::from_millis(11)));
-        rounds.handle_request(UserId::NIL);
-        assert!(!rounds.holds(Instant::from_millis(11)));
+    fn the_wait_ends_after_half_a_millisecond_or_with_a_full_round() {
+        let mut rounds = after(200);
+        waits_after(&mut rounds, 0);
+        let until = NOW + Duration::from_micros(500);
+        assert_eq!([NOW, until].map(|now| rounds.gathers_until(now)), [Some(until), None]);
+        assert_eq!((2..).find(|_| !waits_after(&mut rounds, 0)), Some(ROUND_REQUESTS_MAX));
+    }
+
+    #[test]
+    fn a_gateway_is_expected_until_it_has_missed_two_rounds() {
+        let mut rounds = after(200);
+        let waits = [(); 3].map(|()| {
+            let waits = waits_after(&mut rounds, 0);
+            rounds.handle_round(NOW, true);
+            waits
+        });
+        assert_eq!(waits, [true, true, false]);
+    }
+
+    #[test]
+    fn only_a_busy_loop_lets_commits_wait_for_its_next_round() {
+        let holds =
+            |requests| [100, 101, 107, 108].map(|ms| after(requests).holds_commits(Instant::from_millis(ms)));
+        assert_eq!([200, 50].map(holds), [[false, true, true, false], [false; 4]]);
     }
 }

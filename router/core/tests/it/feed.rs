@@ -106,7 +106,7 @@ fn a_busy_loop_cuts_rarely_until_someone_waits_for_the_feed() {
             }
             world.pass_ms(100);
             let now = world.now;
-            world.node(1).router.end_turn(now, now);
+            world.node(1).router.end_turn(now);
         }
         world.node(1).router.machines().newest_flush(true).0 - before
     };

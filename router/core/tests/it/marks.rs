@@ -16,7 +16,7 @@ fn a_few_marks_of_a_user_wait_but_many_do_not() {
     }
     world.pass_ms(5_000);
     let now = world.now;
-    world.node(1).router.end_turn(now, now);
+    world.node(1).router.end_turn(now);
     let mut is_answered_soon = |marks: u32| {
         let mark = Mark { seq: Seq(10), messages: 5 };
         let read = || Read { channel: channel(1), mark, is_arrival: false };

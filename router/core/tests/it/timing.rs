@@ -4,10 +4,9 @@ use std::time::Duration;
 
 use throng_router_core::SendTimes;
 use throng_wire::ids::ShardId;
-use throng_wire::link::{Request, ToRouter};
 
 use crate::harness::{channel, user};
-use crate::world::{GATEWAY, World, publish};
+use crate::world::{World, publish};
 
 fn times(propose_ms: u64, local_sync_ms: u64, quorum_ms: u64) -> SendTimes {
     let [propose, local_sync, quorum] = [propose_ms, local_sync_ms, quorum_ms].map(Duration::from_millis);
@@ -62,37 +61,4 @@ fn the_wait_for_other_nodes_is_reported_separately() {
     assert_eq!(waits(&others, 1), [times(0, 0, 4)]);
     assert_eq!(waits(&[leader], 2), [times(0, 4, 0)], "a leader applies only what it has on disk");
     assert_eq!(waits(&[leader, others[0]], 3), [times(0, 4, 0)]);
-}
-
-#[test]
-fn a_send_that_is_deferred_to_its_round_reports_the_whole_wait() {
-    let mut world = World::with_config(1, 1, |config| config.commit_delay = Duration::from_millis(5));
-    world.group(channel(1), &[1, 2]);
-    assert_eq!(world.node(1).router.next_round(), None, "a quiet loop lets nothing be deferred");
-    for sender in [1, 2] {
-        world.ask(1, user(sender), publish(channel(1), 1, "x"));
-    }
-    world.run();
-    let (round, _) = world.node(1).router.next_round().expect("two users have shared a round");
-    assert!(world.node(1).router.poll_timeout().is_some_and(|due| due <= round));
-    world.node(1).times.clear();
-    world.pass_ms(20);
-    let now = world.now;
-    let tenant = world.tenant;
-    let device = world.device;
-    let op = publish(channel(1), 2, "deferred");
-    let send = ToRouter::Request(Request {
-        id: 900,
-        tenant,
-        user: user(1),
-        device,
-        needs_consent: false,
-        is_of_backend: false,
-        grant: None,
-        op,
-    });
-    world.node(1).router.handle_deferred(now, Duration::from_millis(3), GATEWAY, send);
-    world.ask(1, user(2), publish(channel(1), 2, "just in time"));
-    world.run();
-    assert_eq!(world.node(1).times, [times(3, 0, 0), times(0, 0, 0)]);
 }

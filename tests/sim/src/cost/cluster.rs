@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use bytes::Bytes;
-use throng_base::{Beat, Instant, Key, Rng};
+use throng_base::{Instant, Key, Rng, Tick};
 use throng_gateway_core::{Claims, Gateway, GatewayConfig, Output as GatewayOutput};
 use throng_router_core::limits::COMMIT_DELAY;
 use throng_router_core::{Applied, Origin, Output, Recovered, Router, RouterConfig, recover};
@@ -28,7 +28,7 @@ const WALL_MS: u64 = 1_800_000_000_000;
 
 /// The times of a turn, of a packet or a load, of a sync, and of a flush.
 const TURN: Duration = Duration::from_micros(150);
-pub(super) const HOP: Duration = Duration::from_micros(200);
+const HOP: Duration = Duration::from_micros(200);
 const SYNC: Duration = Duration::from_millis(1);
 const FLUSH: Duration = Duration::from_millis(100);
 
@@ -82,7 +82,7 @@ type Input = Box<dyn FnOnce(&mut Node, Instant)>;
 type Event = Box<dyn FnOnce(&mut Cluster)>;
 
 #[derive(Clone, Copy)]
-pub(super) enum Thread {
+enum Thread {
     Router,
     Gateway,
 }
@@ -91,14 +91,16 @@ pub(super) enum Thread {
 struct Loop {
     inputs: Vec<Input>,
     next_turn: Option<Instant>,
-    /// The end of its last turn, or of the sleep after it.
+    /// The end of its last turn.
     free_at: Instant,
 }
 
 pub(super) struct Node {
     router: Router<Store>,
     pub(super) gateway: Gateway,
-    gateway_beat: Beat,
+    tick: Tick,
+    /// Until then, the gateway reads no client.
+    reads_at: Instant,
     /// The user of each session.
     pub(super) sessions: BTreeMap<Key, usize>,
     store: Store,
@@ -136,7 +138,7 @@ impl Node {
             router.handle_gateway_up(now, GatewayId(other as u64));
         }
         let (sessions, loops) = Default::default();
-        Self { router, gateway, gateway_beat: Beat::new(COMMIT_DELAY), sessions, store, log, loops }
+        Self { router, gateway, tick: Tick::new(COMMIT_DELAY), reads_at: now, sessions, store, log, loops }
     }
 }
 
@@ -173,7 +175,7 @@ impl Cluster {
         self.work.reads += self.nodes.iter().map(|node| node.store.reads.take()).sum::<u64>();
     }
 
-    pub(super) fn deliver(
+    fn deliver(
         &mut self,
         delay: Duration,
         (node, thread): (usize, Thread),
@@ -182,6 +184,22 @@ impl Cluster {
         self.after(delay, move |cluster| {
             cluster.nodes[node].loops[thread as usize].inputs.push(Box::new(input));
             cluster.wake(node, thread, cluster.now);
+        });
+    }
+
+    /// Passes bytes of a session to its gateway, which reads them at its tick.
+    pub(super) fn send(&mut self, number: usize, session: Key, mut bytes: Vec<u8>) {
+        self.after(HOP, move |cluster| {
+            let wait = cluster.nodes[number].reads_at.since(cluster.now);
+            cluster.after(wait, move |cluster| {
+                cluster.nodes[number].loops[Thread::Gateway as usize].inputs.push(Box::new(
+                    move |node, now| {
+                        node.tick.handle_input(session.index);
+                        node.gateway.handle_bytes(now, session, &mut bytes);
+                    },
+                ));
+                cluster.wake(number, Thread::Gateway, cluster.now);
+            });
         });
     }
 
@@ -205,16 +223,16 @@ impl Cluster {
         core::mem::take(&mut node.loops[thread as usize].inputs)
             .into_iter()
             .for_each(|input| input(node, now));
-        let (beat, timeout) = match thread {
+        let timeout = match thread {
             Thread::Router => self.drive_router(number),
             Thread::Gateway => self.drive_gateway(number),
         };
-        self.nodes[number].loops[thread as usize].free_at = beat.unwrap_or(now + TURN);
+        self.nodes[number].loops[thread as usize].free_at = now + TURN;
         timeout.into_iter().for_each(|at| self.wake(number, thread, at));
     }
 
-    /// Carries out the outputs. Returns the end of the loop's sleep, and its next timeout.
-    fn drive_router(&mut self, number: usize) -> (Option<Instant>, Option<Instant>) {
+    /// Carries out the outputs. Returns the loop's next timeout.
+    fn drive_router(&mut self, number: usize) -> Option<Instant> {
         let own = (number, Thread::Router);
         let id = id_of(number);
         let mut links = BTreeSet::new();
@@ -258,7 +276,8 @@ impl Cluster {
         }
         self.work.packets += links.iter().filter(|(to, _)| *to != number).count() as u64;
         let router = &mut self.nodes[number].router;
-        (router.end_turn(self.now, self.now + TURN), router.poll_timeout())
+        router.end_turn(self.now);
+        router.poll_timeout()
     }
 
     fn drive_log(&mut self, number: usize, progress: Progress) {
@@ -276,12 +295,12 @@ impl Cluster {
     }
 
     /// Like [`Self::drive_router`].
-    fn drive_gateway(&mut self, number: usize) -> (Option<Instant>, Option<Instant>) {
+    fn drive_gateway(&mut self, number: usize) -> Option<Instant> {
         let now = self.now;
         let mut links = BTreeSet::new();
         self.nodes[number].gateway.handle_timeout(now);
         while let Some(output) = self.nodes[number].gateway.poll_output() {
-            let Node { gateway, gateway_beat, sessions, .. } = &mut self.nodes[number];
+            let Node { gateway, sessions, .. } = &mut self.nodes[number];
             match output {
                 GatewayOutput::Write { session } => {
                     let mut bytes = Vec::new();
@@ -306,9 +325,6 @@ impl Cluster {
                     gateway.handle_authenticated(now, session, Ok(claims), &[]);
                 }
                 GatewayOutput::ToRouter { node, message } => {
-                    if let throng_wire::link::ToRouter::Request(request) = &message {
-                        gateway_beat.handle_request(request.user.slot().0);
-                    }
                     let to = node.0 as usize - 1;
                     let id = GatewayId(number as u64);
                     links.insert(to);
@@ -321,7 +337,8 @@ impl Cluster {
             }
         }
         self.work.packets += links.iter().filter(|to| **to != number).count() as u64;
-        let Node { gateway, gateway_beat, .. } = &mut self.nodes[number];
-        (gateway_beat.end_turn(now, now + TURN), gateway.poll_timeout())
+        let Node { gateway, tick, reads_at, .. } = &mut self.nodes[number];
+        *reads_at = tick.end_turn(now).unwrap_or(*reads_at);
+        gateway.poll_timeout()
     }
 }

@@ -32,8 +32,8 @@ const NAMES: [&str; 6] = ["turns", "packets", "syncs", "reads", "writes", "µs u
 /// Compares the counts per message at this rate with those that are recorded, in the order of [`NAMES`].
 fn check(per_second: u32, recorded: [f64; 6]) {
     let mut cluster = Cluster::filled();
-    cluster.chat(per_second, Duration::from_secs(2));
-    let (messages, work) = cluster.chat(per_second, Duration::from_secs(8));
+    cluster.chat(per_second, Duration::from_secs(1));
+    let (messages, work) = cluster.chat(per_second, Duration::from_secs(4));
     let Work { turns, packets, syncs, reads, writes, ack_micros } = work;
     let counts = [turns, packets, syncs, reads, writes, ack_micros].map(|sum| sum as f64 / messages as f64);
     println!("at {per_second} messages a second: {counts:.2?}");
@@ -50,5 +50,5 @@ fn the_cost_of_a_message_in_a_quiet_cluster() {
 
 #[test]
 fn the_cost_of_a_message_in_a_busy_cluster() {
-    check(1_000, [4.50, 3.51, 0.63, 8.25, 16.3, 12_900.0]);
+    check(3_000, [4.50, 3.51, 0.63, 8.25, 16.3, 12_900.0]);
 }

@@ -12,7 +12,7 @@ use throng_wire::frame::{ChannelClass, Create, Fetch, Freshness, Mark, Op, Open}
 use throng_wire::{ChannelId, ClientMsgId, Epoch, Seq, UserId};
 
 use super::Work;
-use super::cluster::{Cluster, HOP, NODES, Thread};
+use super::cluster::{Cluster, NODES};
 use crate::actor::{Actor, login_of};
 
 const ONLINE: usize = 300;
@@ -128,11 +128,9 @@ impl Cluster {
             match output {
                 Output::Connect { .. } => client.handle_connected(now),
                 Output::Write => {
-                    let mut bytes = client.outgoing().to_vec();
+                    let bytes = client.outgoing().to_vec();
                     client.sent(now, bytes.len());
-                    self.deliver(HOP, (user % NODES, Thread::Gateway), move |node, now| {
-                        node.gateway.handle_bytes(now, session, &mut bytes);
-                    });
+                    self.send(user % NODES, session, bytes);
                 }
                 Output::Event(event) => self.handle_event(user, event),
                 Output::Disconnect | Output::Second(_) => panic!("user {user} has lost the session"),

@@ -101,7 +101,7 @@ impl World {
         let true_time = self.nodes[node].clock();
         let local = self.nodes[node].local(now);
         let Some(process) = &mut self.nodes[node].process else { return };
-        process.routers.each(|router| _ = router.end_turn(local, local)); // turns take no time here
+        process.routers.each(|router| router.end_turn(local));
         let wanted =
             [process.routers.poll_timeout(), process.gateway.poll_timeout()].into_iter().flatten().min();
         let wanted = wanted.map(|at| true_time.true_at(at));
