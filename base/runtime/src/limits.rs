@@ -21,9 +21,6 @@ pub const EVENTS_MAX: usize = 1024;
 /// Requests queued for a ring before they are submitted to the kernel, 64 bytes each.
 pub const RING_SUBMISSIONS: u32 = 256;
 
-/// Size of a ring's completion queue: 4096 × 16 bytes = 64 KiB per ring. Further completions wait in the kernel.
-pub const RING_COMPLETIONS: u32 = 4096;
-
 /// Maximum number of rings in a loop. 1,024 × 20,000 slots (a common hard limit on open files) are 20 million sessions.
 pub const RINGS_MAX: usize = 1024;
 

@@ -50,11 +50,6 @@ impl Connection {
         }
     }
 
-    /// Notes that an event of the socket is about to be handled.
-    pub(super) fn fired(&mut self) {
-        self.socket.fired();
-    }
-
     /// Updates the events that the socket is watched for.
     pub(super) fn watch(&mut self, token: u64, sockets: &mut Sockets) -> io::Result<()> {
         let interest = Interest::of(Wishes { read: self.reads(), write: self.blocked });
@@ -62,8 +57,8 @@ impl Connection {
     }
 
     /// Closes the socket.
-    pub(super) fn release(self, token: u64, sockets: &mut Sockets) {
-        sockets.release(self.socket, token);
+    pub(super) fn release(self, sockets: &mut Sockets) {
+        sockets.release(self.socket);
     }
 
     /// Returns when to stop waiting for the peer.

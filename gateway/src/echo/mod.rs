@@ -71,8 +71,8 @@ impl Server {
             }
         }
         let late = |_: &u64, connection: &mut Connection| connection.deadline().is_some_and(|at| at <= now);
-        for (token, connection) in self.connections.extract_if(.., late) {
-            connection.release(token, &mut self.sockets);
+        for (_, connection) in self.connections.extract_if(.., late) {
+            connection.release(&mut self.sockets);
         }
         Ok(())
     }
@@ -101,13 +101,12 @@ impl Server {
     /// Reads, answers and writes on one connection.
     fn advance(&mut self, token: u64, now: Instant) -> io::Result<()> {
         let Some(connection) = self.connections.get_mut(&token) else { return Ok(()) };
-        connection.fired();
         let advanced = connection.advance(&mut self.sockets, &mut self.buffer, now + LINGER);
         if advanced.is_ok() {
             return connection.watch(token, &mut self.sockets);
         }
         if let Some(connection) = self.connections.remove(&token) {
-            connection.release(token, &mut self.sockets);
+            connection.release(&mut self.sockets);
         }
         Ok(())
     }

@@ -86,11 +86,6 @@ impl Connection {
         self.generation
     }
 
-    /// Notes that an event of the socket is about to be handled.
-    pub(super) fn fired(&mut self) {
-        self.socket.fired();
-    }
-
     /// Updates the events that the socket is watched for.
     pub(super) fn watch(&mut self, key: Key, sockets: &mut Sockets) -> io::Result<()> {
         let interest = match self.place {
@@ -101,24 +96,20 @@ impl Connection {
     }
 
     /// Closes the socket.
-    pub(super) fn release(self, key: Key, sockets: &mut Sockets) {
-        sockets.release(self.socket, key.to_u64());
+    pub(super) fn release(self, sockets: &mut Sockets) {
+        sockets.release(self.socket);
     }
 
     /// Returns the socket and the TLS session on it, to be used elsewhere.
     ///
     /// # Errors
     /// There are no descriptors left. The connection is closed.
-    pub(super) fn hand_out(
-        self,
-        key: Key,
-        sockets: &mut Sockets,
-    ) -> io::Result<(TcpStream, Option<Box<Tls>>)> {
+    pub(super) fn hand_out(self, sockets: &mut Sockets) -> io::Result<(TcpStream, Option<Box<Tls>>)> {
         let tls = match self.security {
             Security::Tls(tls) => Some(tls),
             Security::Unknown | Security::Plain => None,
         };
-        Ok((sockets.hand_out(self.socket, key.to_u64())?, tls))
+        Ok((sockets.hand_out(self.socket)?, tls))
     }
 
     /// Continues with the TLS session that [`Connection::hand_out`] has returned.
@@ -232,14 +223,21 @@ impl Connection {
     }
 
     /// Adds the queue to the current batch of writes. Returns `false` if the connection has to be flushed separately.
-    pub(super) fn queue(&mut self, key: Key, machine: &Gateway, sockets: &mut Sockets) -> bool {
-        match (self.flow, &self.security) {
+    pub(super) fn queue(&mut self, now: Instant, key: Key, machine: &mut Gateway, io: &mut Io) -> bool {
+        let is_queued = match (self.flow, &mut self.security) {
             (Flow::Queued, _) => return true, // checked again after that write
-            (Flow::Free, Security::Plain) if !self.closing => {}
-            _ => return false,
-        }
-        let (slices, count) = slices(machine, key);
-        let is_queued = count > 0 && sockets.queue_write(&self.socket, key.to_u64(), &slices[..count]);
+            (Flow::Free, Security::Plain) if !self.closing => {
+                let (slices, count) = slices(machine, key);
+                count > 0 && io.sockets.queue_write(&self.socket, key.to_u64(), &slices[..count])
+            }
+            (Flow::Free, Security::Tls(tls)) if !self.closing && tls.is_established() => {
+                let has_record = !tls.unsent().is_empty()
+                    || seal_next(now, key, machine, tls, &mut io.plaintext).expect("it is established");
+                has_record
+                    && io.sockets.queue_write(&self.socket, key.to_u64(), &[IoSlice::new(tls.unsent())])
+            }
+            _ => false,
+        };
         if is_queued {
             self.flow = Flow::Queued;
         }
@@ -251,7 +249,15 @@ impl Connection {
         match outcome {
             Write::Bytes(bytes) => {
                 self.flow = Flow::Free;
-                machine.handle_written(now, key, bytes);
+                match &mut self.security {
+                    Security::Tls(tls) => {
+                        tls.advance(bytes);
+                        if !tls.unsent().is_empty() {
+                            return true;
+                        }
+                    }
+                    Security::Unknown | Security::Plain => machine.handle_written(now, key, bytes),
+                }
                 machine.chunks(key).next().is_some()
             }
             Write::Blocked => {
@@ -313,11 +319,9 @@ impl Connection {
             if self.flow == Flow::Blocked || tls.is_handshaking() {
                 return Ok(());
             }
-            io.plaintext.clear();
-            if machine.pull(now, key, &mut io.plaintext, TLS_RECORD_BYTES) == 0 {
+            if !seal_next(now, key, machine, tls, &mut io.plaintext)? {
                 break;
             }
-            tls.encrypt(&io.plaintext).map_err(|error| io::Error::other(error.to_string()))?;
         }
         if self.closing && !self.ended {
             let Security::Tls(tls) = &mut self.security else { return Ok(()) };
@@ -341,6 +345,22 @@ impl Connection {
         }
         Ok(())
     }
+}
+
+/// Encrypts the front of a session's queue as one record. Returns `false` if the queue is empty.
+fn seal_next(
+    now: Instant,
+    key: Key,
+    machine: &mut Gateway,
+    tls: &mut Tls,
+    plaintext: &mut Vec<u8>,
+) -> io::Result<bool> {
+    plaintext.clear();
+    if machine.pull(now, key, plaintext, TLS_RECORD_BYTES) == 0 {
+        return Ok(false);
+    }
+    tls.encrypt(plaintext).map_err(|error| io::Error::other(error.to_string()))?;
+    Ok(true)
 }
 
 /// Returns the front of a session's queue as slices, and their number.

@@ -11,7 +11,7 @@
 //! Connections for the HTTP service, which shares the port, leave the loop after their first request has been read. They
 //! return to any loop if a later request is for the WebSocket.
 //!
-//! [`throng_runtime::Sockets`] watches the sockets, with epoll or with io_uring's direct descriptors. An idle plaintext
+//! [`throng_runtime::Sockets`] holds the sockets, in ordinary descriptors or in direct ones of io_uring. An idle plaintext
 //! session costs its record in the state machine, 32 bytes here and the kernel's memory for the socket. An idle TLS
 //! session costs 128 bytes more ([`throng_runtime::tls::Tunnel`]).
 
@@ -27,7 +27,7 @@ use std::time::Duration;
 
 use rustls::ServerConfig;
 use throng_base::{Instant, Key, Tick};
-use throng_gateway_core::{Denial, Transport};
+use throng_gateway_core::{Denial, Gateway, Transport};
 use throng_runtime::latency::ThreadKind;
 use throng_runtime::limits::EVENTS_MAX;
 use throng_runtime::{
@@ -185,14 +185,8 @@ impl TcpLoop {
         if !is_paused {
             return self.io.sockets.wait(events, timeout);
         }
-        // With io_uring, each client that sends interrupts the wait.
-        loop {
-            let left = (now + timeout).since(self.engine.clock.now());
-            self.quiet_poller.wait(events, Some(left))?;
-            if !events.is_empty() || self.engine.clock.now() >= now + timeout {
-                return Ok(());
-            }
-        }
+        self.io.sockets.submit();
+        self.quiet_poller.wait(events, Some(timeout))
     }
 
     /// Gives free handshake slots to waiting clients.
@@ -324,7 +318,6 @@ impl TcpLoop {
 
     fn handle_session_event(&mut self, key: Key, event: &Event, now: Instant) {
         let Some(connection) = connection_mut(&mut self.connections, key) else { return };
-        connection.fired();
         if event.readable {
             self.tick.handle_input(key.index);
         }
@@ -397,7 +390,7 @@ impl TcpLoop {
         match effect {
             Effect::Write(key) => {
                 // If the batch is full, write it and start the next.
-                let is_queued = self.queue(key) || (self.write_queued(now) && self.queue(key));
+                let is_queued = self.queue(key, now) || (self.write_queued(now) && self.queue(key, now));
                 if !is_queued {
                     self.flush(key, now);
                 }
@@ -422,9 +415,22 @@ impl TcpLoop {
         }
     }
 
-    fn queue(&mut self, key: Key) -> bool {
-        connection_mut(&mut self.connections, key)
-            .is_some_and(|connection| connection.queue(key, &self.engine.machine, &mut self.io.sockets))
+    /// Calls `act` if the connection still exists, and counts the memory that its TLS session takes or frees.
+    fn with<T>(
+        &mut self,
+        key: Key,
+        act: impl FnOnce(&mut Connection, &mut Gateway, &mut Io) -> T,
+    ) -> Option<T> {
+        let connection = connection_mut(&mut self.connections, key)?;
+        let tls_bytes = connection.tls_bytes();
+        let result = act(connection, &mut self.engine.machine, &mut self.io);
+        self.engine.carried.tls += connection.tls_bytes();
+        self.engine.carried.tls -= tls_bytes;
+        Some(result)
+    }
+
+    fn queue(&mut self, key: Key, now: Instant) -> bool {
+        self.with(key, |connection, machine, io| connection.queue(now, key, machine, io)) == Some(true)
     }
 
     /// Carries out the writes that were queued together; returns whether there were any.
@@ -434,11 +440,14 @@ impl TcpLoop {
         let were_any = !outcomes.is_empty();
         for (token, outcome) in outcomes.drain(..) {
             let key = Key::from_u64(token);
-            let Some(connection) = connection_mut(&mut self.connections, key) else { continue };
-            match outcome.map(|written| connection.written(now, key, written, &mut self.engine.machine)) {
-                Ok(true) => self.flush(key, now),
-                Ok(false) => self.watch(key, now),
-                Err(_) => self.drop_connection(key, now),
+            let has_more = self.with(key, |connection, machine, _| {
+                outcome.map(|written| connection.written(now, key, written, machine))
+            });
+            match has_more {
+                Some(Ok(true)) => self.flush(key, now),
+                Some(Ok(false)) => self.watch(key, now),
+                Some(Err(_)) => self.drop_connection(key, now),
+                None => {}
             }
         }
         self.outcomes = outcomes;
@@ -446,14 +455,10 @@ impl TcpLoop {
     }
 
     fn flush(&mut self, key: Key, now: Instant) {
-        let Some(connection) = connection_mut(&mut self.connections, key) else { return };
-        let tls_bytes = connection.tls_bytes();
-        let flushed = connection.flush(now, key, &mut self.engine.machine, &mut self.io);
-        self.engine.carried.tls += connection.tls_bytes();
-        self.engine.carried.tls -= tls_bytes;
-        match flushed {
-            Ok(()) => self.watch(key, now),
-            Err(_) => self.drop_connection(key, now),
+        match self.with(key, |connection, machine, io| connection.flush(now, key, machine, io)) {
+            Some(Ok(())) => self.watch(key, now),
+            Some(Err(_)) => self.drop_connection(key, now),
+            None => {}
         }
     }
 
@@ -468,7 +473,7 @@ impl TcpLoop {
     /// Drops a connection and notifies the state machine.
     fn drop_connection(&mut self, key: Key, now: Instant) {
         if let Some(connection) = self.take(key) {
-            connection.release(key, &mut self.io.sockets);
+            connection.release(&mut self.io.sockets);
             self.engine.machine.handle_disconnect(now, key);
         }
     }
@@ -486,11 +491,11 @@ impl TcpLoop {
     fn hand_over(&mut self, key: Key, peer: IpAddr, now: Instant) {
         let Some(connection) = self.take(key) else { return };
         match (self.engine.machine.take_request(key), &self.http) {
-            (Some(received), Some(http)) => match connection.hand_out(key, &mut self.io.sockets) {
+            (Some(received), Some(http)) => match connection.hand_out(&mut self.io.sockets) {
                 Ok((stream, tls)) => http.serve(HttpConnection { stream, tls, received, peer }),
                 Err(error) => tracing::warn!(%error, "a connection cannot be passed on to the HTTP service"),
             },
-            _ => connection.release(key, &mut self.io.sockets),
+            _ => connection.release(&mut self.io.sockets),
         }
         self.engine.machine.handle_disconnect(now, key);
     }

@@ -169,14 +169,13 @@ impl Fleet {
     pub(super) fn close_connection(&mut self, token: u64) {
         if let Some(connection) = self.http.all.remove(&token) {
             self.http.shared.retain(|(_, own)| *own != token);
-            self.sockets.release(connection.socket, token);
+            self.sockets.release(connection.socket);
         }
     }
 
     pub(super) fn connection_event(&mut self, event: Event) {
         let token = event.token;
-        let Some(connection) = self.http.all.get_mut(&token) else { return };
-        connection.socket.fired();
+        let Some(connection) = self.http.all.get(&token) else { return };
         let owner = connection.owner;
         let read = if event.readable || event.broken { self.read_response(token) } else { Ok(()) };
         let result = read.and_then(|()| self.write_request(token));

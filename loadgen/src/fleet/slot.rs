@@ -86,7 +86,6 @@ impl Fleet {
         self.sessions[number].transports.swap(0, 1);
         for slot in [Slot::first(number), Slot::second(number)] {
             let Transport { wire, generation } = &mut self.sessions[number].transports[slot.side];
-            let before = slot.other().token(*generation);
             let renamed = match wire {
                 Wire::None | Wire::Polls(_) => Ok(()),
                 Wire::Quic { key, .. } => {
@@ -94,11 +93,11 @@ impl Fleet {
                     Ok(())
                 }
                 Wire::Connecting { socket, .. } => {
-                    self.sockets.rename(socket, before, slot.token(*generation), Interest::Write)
+                    self.sockets.rename(socket, slot.token(*generation), Interest::Write)
                 }
                 Wire::Tcp { socket, blocked, paused, .. } => {
                     let interest = Wire::interest(*blocked, *paused);
-                    self.sockets.rename(socket, before, slot.token(*generation), interest)
+                    self.sockets.rename(socket, slot.token(*generation), interest)
                 }
             };
             if let Err(error) = renamed {

@@ -105,10 +105,9 @@ impl Fleet {
     pub(super) fn disconnect(&mut self, slot: Slot, outgoing: &[u8]) {
         let Transport { wire, generation } =
             core::mem::replace(&mut self.sessions[slot.number].transports[slot.side], Transport::NONE);
-        let token = slot.token(generation);
         match wire {
             Wire::None => {}
-            Wire::Connecting { socket, .. } => self.sockets.release(socket, token),
+            Wire::Connecting { socket, .. } => self.sockets.release(socket),
             Wire::Tcp { mut socket, mut tls, .. } => {
                 let goodbye = match &mut tls {
                     None => outgoing,
@@ -121,9 +120,9 @@ impl Fleet {
                 };
                 let _ = self.sockets.writev(&mut socket, &[IoSlice::new(goodbye)]); // best effort
                 self.sockets.shutdown_write(&socket);
-                self.sockets.release(socket, token);
+                self.sockets.release(socket);
             }
-            Wire::Polls(polling) => self.end_polls(*polling, token, outgoing),
+            Wire::Polls(polling) => self.end_polls(*polling, slot.token(generation), outgoing),
             Wire::Quic { key, .. } => self.quic.finish(self.clock.now(), key, outgoing),
         }
     }
@@ -152,14 +151,12 @@ impl Fleet {
             return self.read_renamed(slot.other(), generation);
         }
         match &mut transport.wire {
-            Wire::Connecting { socket, .. } => {
-                socket.fired();
+            Wire::Connecting { .. } => {
                 if event.writable {
                     self.finish_connect(slot, event.broken);
                 }
             }
-            Wire::Tcp { socket, blocked, paused, .. } => {
-                socket.fired();
+            Wire::Tcp { blocked, paused, .. } => {
                 let reads = event.readable && (!*paused || event.broken);
                 if event.writable && core::mem::replace(blocked, false) {
                     self.mark_dirty(slot.number);
@@ -254,7 +251,7 @@ impl Fleet {
         match wire {
             Wire::None => return false,
             Wire::Connecting { socket, .. } | Wire::Tcp { socket, .. } => {
-                self.sockets.release(socket, slot.token(generation));
+                self.sockets.release(socket);
             }
             Wire::Polls(polling) => self.end_polls(*polling, slot.token(generation), &[]),
             Wire::Quic { key, .. } => self.quic.close(now, key),

@@ -2,7 +2,6 @@
 
 use std::collections::VecDeque;
 
-use super::Sockets;
 use super::rings::Place;
 use crate::limits::{AHEAD_BYTES, AHEAD_READS_MAX};
 
@@ -36,13 +35,12 @@ impl Ahead {
             return None;
         }
         self.entries.push_back(Entry { place, segment, result: None });
-        let mark = (segment as u64) << 32 | u64::from(Sockets::RESERVED);
-        Some((&mut self.bytes[segment * AHEAD_BYTES..][..AHEAD_BYTES], mark))
+        Some((&mut self.bytes[segment * AHEAD_BYTES..][..AHEAD_BYTES], segment as u64))
     }
 
     /// Stores the result of a read.
     pub(super) fn answered(&mut self, mark: u64, result: i32) {
-        let segment = (mark >> 32) as usize;
+        let segment = mark as usize;
         if let Some(entry) = self.entries.iter_mut().find(|entry| entry.segment == segment) {
             entry.result = Some(result);
         }

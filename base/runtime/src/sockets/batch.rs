@@ -4,7 +4,6 @@
 use std::io::{self, IoSlice};
 use std::ops::Range;
 
-use super::Sockets;
 use super::ring::outcome;
 use crate::Write;
 use crate::limits::{BATCH_BYTES, BATCH_WRITES_MAX};
@@ -53,7 +52,7 @@ impl Batch {
                 self.filled += slice.len();
             }
         }
-        let mark = (self.entries.len() as u64) << 32 | u64::from(Sockets::RESERVED);
+        let mark = self.entries.len() as u64;
         self.entries.push(Entry { token, result: None });
         Some((&self.bytes[self.last.clone()], mark))
     }
@@ -64,7 +63,7 @@ impl Batch {
 
     /// Stores the result of a write.
     pub(super) fn answered(&mut self, mark: u64, result: i32) {
-        self.entries[(mark >> 32) as usize].result = Some(result);
+        self.entries[mark as usize].result = Some(result);
     }
 
     /// Ends the batch and returns the result of each write, in order.

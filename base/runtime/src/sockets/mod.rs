@@ -1,18 +1,11 @@
 //! The client sockets of a loop, with a choice of two back ends.
 //!
-//! ```text
-//!                       ┌─ epoll ────► sockets, one descriptor each
-//!   Sockets::wait ──────┤
-//!                       └─ epoll ────► rings, one descriptor each ────► up to 65,535 direct descriptors per ring
-//! ```
-//!
-//! Both are level-triggered for the caller: an event is reported again until its cause is gone. A direct descriptor
-//! (io_uring) does not count towards the limit on open files. That makes a million sessions in one process possible if
-//! the limit cannot be raised. Rings are created as needed.
-//!
-//! For each event of a socket, call [`Socket::fired`] first and [`Sockets::watch`] after handling it.
+//! Epoll reports the events of both. They differ in what holds a socket: an ordinary descriptor, or a direct descriptor of an
+//! io_uring, which does not count towards the limit on open files. That makes a million sessions in one process possible if the
+//! limit cannot be raised. Rings are created as needed, and carry out the reads and writes of many sockets in one system call.
 
 mod ahead;
+mod alias;
 mod batch;
 mod ring;
 mod rings;
@@ -22,15 +15,16 @@ mod tests;
 use std::fmt;
 use std::io::{self, IoSlice};
 use std::net::TcpStream;
+use std::os::fd::BorrowedFd;
 use std::time::Duration;
 
 use crate::{Event, Interest, Poller, Read, Stream, Write, nofile_limit};
 use rings::{Place, Rings};
 
-/// The mechanism that watches the sockets of a loop.
+/// The mechanism that holds the sockets of a loop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Backend {
-    /// epoll watches every socket. It works everywhere and needs one open file per session.
+    /// Ordinary descriptors. It works everywhere and needs one open file per session.
     Epoll,
     /// io_uring with direct descriptors. It needs only a few open files for any number of sessions.
     IoUring,
@@ -62,43 +56,30 @@ impl Backend {
 #[derive(Debug)]
 pub struct Socket(Held);
 
+/// `watched` is the interest registered with epoll.
 #[derive(Debug)]
 enum Held {
-    /// `watched` is the interest registered with epoll.
     Open { stream: Stream, watched: Interest },
-    /// `armed` is the interest of the pending poll request, if any.
-    Direct { place: Place, armed: Option<Interest> },
+    Direct { place: Place, watched: Interest },
 }
 
 const _: () = assert!(size_of::<Socket>() == 8, "every session holds one");
-
-impl Socket {
-    /// Notes that an event of the socket was returned by [`Sockets::wait`]. Call this before handling the event.
-    pub fn fired(&mut self) {
-        if let Held::Direct { armed, .. } = &mut self.0 {
-            *armed = None;
-        }
-    }
-}
 
 /// Sockets, and the poller that waits for them and for a loop's few other descriptors.
 #[derive(Debug)]
 pub struct Sockets {
     poller: Poller,
-    /// `None` if epoll watches the sockets directly.
+    /// `None` if the sockets have ordinary descriptors.
     rings: Option<Rings>,
 }
 
 impl Sockets {
-    /// The lower 32 bits of tokens, for sockets and for descriptors in [`Sockets::poller`], must not have this value.
-    pub const RESERVED: u32 = u32::MAX - 1;
-
     /// Creates an empty set of sockets.
     ///
     /// # Errors
     /// There are no descriptors left, or there is not enough memory.
     pub fn new(backend: Backend) -> io::Result<Self> {
-        let rings = (backend == Backend::IoUring).then(Rings::new);
+        let rings = (backend == Backend::IoUring).then(Rings::new).transpose()?;
         Ok(Self { poller: Poller::new()?, rings })
     }
 
@@ -123,9 +104,8 @@ impl Sockets {
                 Held::Open { stream, watched: interest }
             }
             Some(rings) => {
-                let place = rings.adopt(stream, &self.poller)?;
-                rings.ring(place).arm(place.slot, token, interest);
-                Held::Direct { place, armed: Some(interest) }
+                let place = rings.adopt(&stream, |alias| self.poller.register(alias, token, interest))?;
+                Held::Direct { place, watched: interest }
             }
         };
         Ok(Socket(held))
@@ -134,25 +114,10 @@ impl Sockets {
     /// Sets the events that the socket is watched for.
     ///
     /// # Errors
-    /// The poller is broken; drop the connection.
+    /// The poller is broken, or there are no descriptors left. Drop the connection.
     pub fn watch(&mut self, socket: &mut Socket, token: u64, interest: Interest) -> io::Result<()> {
-        match (&mut socket.0, &mut self.rings) {
-            (Held::Open { stream, watched }, _) if *watched != interest => {
-                self.poller.modify(&*stream, token, interest)?;
-                *watched = interest;
-            }
-            (Held::Direct { place, armed }, Some(rings)) if *armed != Some(interest) => {
-                match armed {
-                    None => rings.ring(*place).arm(place.slot, token, interest),
-                    // The end of the request is reported as an event without readiness, after which the socket is armed
-                    // again.
-                    Some(_) => rings.ring(*place).disarm(token),
-                }
-                *armed = Some(interest);
-            }
-            (Held::Open { .. } | Held::Direct { .. }, _) => {}
-        }
-        Ok(())
+        let (Held::Open { watched, .. } | Held::Direct { watched, .. }) = socket.0;
+        if watched == interest { Ok(()) } else { self.rename(socket, token, interest) }
     }
 
     /// Adds a readable socket to the next batch of reads. After [`Sockets::read_queued`], call [`Sockets::read`] for it
@@ -175,21 +140,17 @@ impl Sockets {
     ///
     /// # Errors
     /// The same as for [`Sockets::watch`].
-    pub fn rename(&mut self, socket: &mut Socket, old: u64, new: u64, interest: Interest) -> io::Result<()> {
-        match (&mut socket.0, &mut self.rings) {
-            (Held::Direct { place, armed }, Some(rings)) => {
-                let ring = rings.ring(*place);
-                if armed.is_some() {
-                    ring.disarm(old);
-                }
-                ring.arm(place.slot, new, interest);
-                *armed = Some(interest);
-            }
-            (Held::Open { stream, watched }, _) => {
-                self.poller.modify(&*stream, new, interest)?;
+    pub fn rename(&mut self, socket: &mut Socket, token: u64, interest: Interest) -> io::Result<()> {
+        match &mut socket.0 {
+            Held::Open { stream, watched } => {
+                self.poller.modify(&*stream, token, interest)?;
                 *watched = interest;
             }
-            (Held::Direct { .. }, None) => unreachable!("only rings hand out places"),
+            Held::Direct { place, watched } => {
+                let modify = |alias: BorrowedFd<'_>| self.poller.modify(alias, token, interest);
+                rings_of(&mut self.rings).open(*place, modify)?;
+                *watched = interest;
+            }
         }
         Ok(())
     }
@@ -199,10 +160,9 @@ impl Sockets {
     /// # Errors
     /// The connection has failed.
     pub fn read(&mut self, socket: &mut Socket, buffer: &mut [u8]) -> io::Result<Read> {
-        match (&mut socket.0, &mut self.rings) {
-            (Held::Open { stream, .. }, _) => stream.read(buffer),
-            (Held::Direct { place, .. }, Some(rings)) => rings.read(*place, buffer),
-            (Held::Direct { .. }, None) => unreachable!("only rings hand out places"),
+        match &mut socket.0 {
+            Held::Open { stream, .. } => stream.read(buffer),
+            Held::Direct { place, .. } => rings_of(&mut self.rings).read(*place, buffer),
         }
     }
 
@@ -213,7 +173,7 @@ impl Sockets {
     pub fn writev(&mut self, socket: &mut Socket, slices: &[IoSlice<'_>]) -> io::Result<Write> {
         match (&mut socket.0, &mut self.rings) {
             (Held::Open { stream, .. }, _) => stream.writev(slices),
-            (Held::Direct { place, .. }, rings) => ring_of(rings, *place).write(place.slot, slices),
+            (Held::Direct { place, .. }, rings) => rings_of(rings).ring(*place).write(place.slot, slices),
         }
     }
 
@@ -239,7 +199,7 @@ impl Sockets {
     pub fn shutdown_write(&mut self, socket: &Socket) {
         match (&socket.0, &mut self.rings) {
             (Held::Open { stream, .. }, _) => stream.shutdown_write(),
-            (Held::Direct { place, .. }, rings) => ring_of(rings, *place).shutdown_write(place.slot),
+            (Held::Direct { place, .. }, rings) => rings_of(rings).ring(*place).shutdown_write(place.slot),
         }
     }
 
@@ -248,31 +208,32 @@ impl Sockets {
     ///
     /// # Errors
     /// There are no descriptors left. The connection is closed.
-    pub fn hand_out(&mut self, socket: Socket, token: u64) -> io::Result<TcpStream> {
-        match (socket.0, &mut self.rings) {
-            (Held::Direct { place, armed }, Some(rings)) => {
-                let handed_out = rings.ring(place).install(place.slot);
-                self.release(Socket(Held::Direct { place, armed }), token);
-                handed_out
-            }
-            (Held::Open { stream, .. }, _) => {
+    pub fn hand_out(&mut self, socket: Socket) -> io::Result<TcpStream> {
+        match socket.0 {
+            Held::Open { stream, .. } => {
                 self.poller.deregister(&stream)?;
                 Ok(stream.into_socket())
             }
-            (Held::Direct { .. }, None) => unreachable!("only rings hand out places"),
+            Held::Direct { place, .. } => {
+                let rings = rings_of(&mut self.rings);
+                let handed_out = rings.open(place, |alias| self.poller.deregister(alias));
+                rings.close(place);
+                handed_out
+            }
         }
     }
 
     /// Closes a socket. Events with its token may still arrive.
-    pub fn release(&mut self, socket: Socket, token: u64) {
-        if let (Held::Direct { place, armed }, Some(rings)) = (socket.0, &mut self.rings) {
-            rings.forget(place);
-            let ring = rings.ring(place);
-            if armed.is_some() {
-                ring.disarm(token);
-            }
-            ring.close(place.slot);
+    pub fn release(&mut self, socket: Socket) {
+        match socket.0 {
+            Held::Open { stream, .. } => drop(stream),
+            Held::Direct { place, .. } => rings_of(&mut self.rings).close(place),
         }
+    }
+
+    /// Completes the closing of released sockets. [`Sockets::wait`] does that too.
+    pub fn submit(&mut self) {
+        self.rings.iter_mut().for_each(Rings::submit);
     }
 
     /// Waits until something is ready or the timeout expires, and replaces the contents of `ready`.
@@ -280,17 +241,11 @@ impl Sockets {
     /// # Errors
     /// The poller is broken, and the loop cannot continue.
     pub fn wait(&mut self, ready: &mut Vec<Event>, timeout: Duration) -> io::Result<()> {
-        let Some(rings) = &mut self.rings else { return self.poller.wait(ready, Some(timeout)) };
-        let timeout = if rings.submit() { Duration::ZERO } else { timeout };
-        self.poller.wait(ready, Some(timeout))?;
-        // The events of the rings themselves are not needed, because all completion queues are checked anyway.
-        ready.retain(|event| event.token as u32 != Self::RESERVED);
-        rings.collect(ready);
-        Ok(())
+        self.submit();
+        self.poller.wait(ready, Some(timeout))
     }
 }
 
-/// Returns the ring of a direct descriptor.
-fn ring_of(rings: &mut Option<Rings>, place: Place) -> &mut ring::Ring {
-    rings.as_mut().expect("only rings hand out places").ring(place)
+fn rings_of(rings: &mut Option<Rings>) -> &mut Rings {
+    rings.as_mut().expect("only rings hand out places")
 }

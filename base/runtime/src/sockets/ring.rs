@@ -1,28 +1,22 @@
 //! One io_uring and its direct descriptors.
 //!
-//! ```text
-//!   arm ─► POLL_ADD (one shot) ─► event ─► RECV, SEND: carried out while they are submitted ─► arm …
-//! ```
-//!
-//! An idle socket costs the kernel one poll request (256 bytes); a multishot receive would take 768. Reads and writes
-//! never wait (`MSG_DONTWAIT`), so the kernel no longer uses the caller's memory when the submission returns.
+//! Reads and writes never wait (`MSG_DONTWAIT`), so the kernel no longer uses the caller's memory when the submission returns.
+//! A ring does not watch its sockets, because each event would interrupt a loop that sleeps until its tick.
 
-use std::collections::VecDeque;
 use std::io::{self, IoSlice};
 use std::net::{Shutdown, TcpStream};
-use std::os::fd::{AsFd, AsRawFd, BorrowedFd, FromRawFd, OwnedFd};
+use std::os::fd::{AsFd, AsRawFd, FromRawFd, OwnedFd};
 
 use io_uring::squeue::{Entry, Flags};
 use io_uring::{IoUring, Probe, opcode, types};
 
-use super::Sockets;
-use crate::limits::{RING_COMPLETIONS, RING_SUBMISSIONS};
-use crate::{Event, Interest, Read, Stream, Write};
+use crate::limits::RING_SUBMISSIONS;
+use crate::{Read, Stream, Write};
 
-/// Marks the completion that [`Ring::carry_out`] waits for. No socket's token has all bits set.
+/// Marks the completion that [`Ring::carry_out`] waits for. Queued reads and writes are marked with their places in a batch.
 const OPERATION: u64 = u64::MAX;
 
-/// Marks completions that are ignored. Its lower half is [`Sockets::RESERVED`], like that of queued reads and writes.
+/// Marks completions that are ignored.
 const NOBODY: u64 = u64::MAX - 1;
 
 pub(super) struct Ring {
@@ -35,8 +29,6 @@ pub(super) struct Ring {
     free: Vec<u16>,
     /// Slots with a queued close. They are free once it has been submitted.
     closing: Vec<u16>,
-    /// Events taken from the completion queue while looking for something else.
-    events: VecDeque<Event>,
     /// The result of the request in [`Ring::carry_out`].
     result: Option<i32>,
     /// Results of queued reads and writes, with their marks.
@@ -54,15 +46,6 @@ impl std::fmt::Debug for Ring {
     }
 }
 
-impl AsFd for Ring {
-    /// Returns a descriptor that is readable while the completion queue is not empty.
-    #[expect(unsafe_code, reason = "the crate io-uring gives the raw descriptor only")]
-    fn as_fd(&self) -> BorrowedFd<'_> {
-        // SAFETY: the descriptor is open as long as `self.io`, which the returned borrow keeps alive.
-        unsafe { BorrowedFd::borrow_raw(self.io.as_raw_fd()) }
-    }
-}
-
 impl Ring {
     /// Checks that the kernel supports all operations used here.
     pub(super) fn probe() -> io::Result<()> {
@@ -70,8 +53,6 @@ impl Ring {
         let mut probe = Probe::new();
         ring.io.submitter().register_probe(&mut probe)?;
         let needed = [
-            (opcode::PollAdd::CODE, "POLL_ADD"),
-            (opcode::PollRemove::CODE, "POLL_REMOVE"),
             (opcode::Recv::CODE, "RECV"),
             (opcode::SendMsg::CODE, "SENDMSG"),
             (opcode::Close::CODE, "CLOSE"),
@@ -87,11 +68,7 @@ impl Ring {
 
     /// Creates a ring for `slots` sockets, at most the limit on open files.
     pub(super) fn new(slots: u16) -> io::Result<Self> {
-        let mut builder = IoUring::builder();
-        // Completions are posted when this thread enters the kernel, which it does every turn, rather than by
-        // interrupting it. `defer_taskrun` is not an option, because it does not wake an epoll that watches the ring.
-        builder.setup_cqsize(RING_COMPLETIONS).setup_coop_taskrun().setup_submit_all().dontfork();
-        let io = builder.build(RING_SUBMISSIONS)?;
+        let io = IoUring::builder().setup_submit_all().dontfork().build(RING_SUBMISSIONS)?;
         io.submitter().register_files_sparse(slots.into())?;
         Ok(Self {
             io,
@@ -99,7 +76,6 @@ impl Ring {
             fresh: 0,
             free: Vec::new(),
             closing: Vec::new(),
-            events: VecDeque::new(),
             result: None,
             answers: Vec::new(),
             unanswered: 0,
@@ -111,8 +87,8 @@ impl Ring {
         self.fresh < self.slots || !self.free.is_empty() || !self.closing.is_empty()
     }
 
-    /// Moves a socket into a slot and closes its descriptor.
-    pub(super) fn adopt(&mut self, stream: Stream) -> io::Result<u16> {
+    /// Puts a socket into a slot.
+    pub(super) fn adopt(&mut self, stream: &Stream) -> io::Result<u16> {
         if self.free.is_empty() && self.fresh == self.slots {
             self.submit(); // carries out pending closes
         }
@@ -128,18 +104,6 @@ impl Ring {
         Ok(slot)
     }
 
-    /// Requests a single event of the socket.
-    pub(super) fn arm(&mut self, slot: u16, token: u64, interest: Interest) {
-        let poll = opcode::PollAdd::new(fixed(slot), mask(interest));
-        self.queue(poll.build().user_data(token));
-    }
-
-    /// Cancels the request for an event. Either the event is already in the queue, or one without readiness follows.
-    pub(super) fn disarm(&mut self, token: u64) {
-        self.queue(opcode::PollRemove::new(token).build().user_data(NOBODY).flags(Flags::SKIP_SUCCESS));
-    }
-
-    /// Closes a socket without a pending event request, or with one that was cancelled.
     pub(super) fn close(&mut self, slot: u16) {
         self.queue(opcode::Close::new(fixed(slot)).build().user_data(NOBODY).flags(Flags::SKIP_SUCCESS));
         self.closing.push(slot);
@@ -212,23 +176,11 @@ impl Ring {
         Ok(unsafe { OwnedFd::from_raw_fd(descriptor as i32) }.into())
     }
 
-    /// Submits queued requests. This also fetches completions that did not fit into the queue.
+    /// Submits queued requests.
     pub(super) fn submit(&mut self) {
-        if self.has_queued || self.io.submission().cq_overflow() {
+        if self.has_queued {
             self.enter(0);
         }
-    }
-
-    /// Returns whether there are events.
-    pub(super) fn is_ready(&mut self) -> bool {
-        !self.events.is_empty() || !self.io.completion().is_empty()
-    }
-
-    /// Takes at most `room` events.
-    pub(super) fn collect(&mut self, ready: &mut Vec<Event>, room: usize) {
-        while self.events.len() < room && self.reap() {}
-        let taken = room.min(self.events.len());
-        ready.extend(self.events.drain(..taken));
     }
 
     fn queue(&mut self, entry: Entry) {
@@ -240,8 +192,7 @@ impl Ring {
     fn push(&mut self, entry: Entry) {
         // SAFETY: an entry refers to memory only in `carry_out`, which returns after the kernel is done with it, and in
         // `queue_write` and `queue_read`. Their memory belongs to `Batch` and `Ahead`, which live as long as the rings
-        // and do not touch it until all results have arrived. All other entries (poll, remove, close) contain only a
-        // slot or a token.
+        // and do not touch it until all results have arrived. A close contains only a slot.
         while unsafe { self.io.submission().push(&entry) }.is_err() {
             self.enter(0);
         }
@@ -267,11 +218,10 @@ impl Ring {
         match answer.user_data() {
             OPERATION => self.result = Some(answer.result()),
             NOBODY => {}
-            mark if mark as u32 == Sockets::RESERVED => {
+            mark => {
                 self.answers.push((mark, answer.result()));
                 self.unanswered -= 1;
             }
-            token => self.events.push_back(event(token, answer.result())),
         }
         true
     }
@@ -318,31 +268,4 @@ pub(super) fn outcome(result: i32) -> io::Result<Option<u32>> {
 
 fn fixed(slot: u16) -> types::Fixed {
     types::Fixed(slot.into())
-}
-
-fn mask(interest: Interest) -> u32 {
-    let read = libc::POLLIN | libc::POLLRDHUP;
-    let mask = match interest {
-        Interest::None => 0,
-        Interest::End => libc::POLLRDHUP,
-        Interest::Read => read,
-        Interest::Write => libc::POLLOUT,
-        Interest::Both => read | libc::POLLOUT,
-    };
-    mask as u32
-}
-
-/// Converts the result of a poll request. An error is one of the socket, or means that the request was cancelled.
-fn event(token: u64, result: i32) -> Event {
-    if result == -libc::ECANCELED {
-        return Event { token, readable: false, writable: false, broken: false };
-    }
-    let flags = if result < 0 { libc::POLLERR } else { result as i16 };
-    let broken = flags & (libc::POLLERR | libc::POLLHUP | libc::POLLNVAL) != 0;
-    Event {
-        token,
-        readable: broken || flags & (libc::POLLIN | libc::POLLRDHUP) != 0,
-        writable: broken || flags & libc::POLLOUT != 0,
-        broken,
-    }
 }

@@ -2,13 +2,15 @@
 //! may be needed.
 
 use std::io::{self, IoSlice};
+use std::net::TcpStream;
+use std::os::fd::BorrowedFd;
 
-use super::Sockets;
 use super::ahead::Ahead;
+use super::alias::Alias;
 use super::batch::Batch;
 use super::ring::{Ring, outcome};
-use crate::limits::{AHEAD_BYTES, EVENTS_MAX, RINGS_MAX};
-use crate::{Event, Interest, Poller, Read, Stream, Write, nofile_limit};
+use crate::limits::{AHEAD_BYTES, RINGS_MAX};
+use crate::{Read, Stream, Write, nofile_limit};
 
 /// The location of a direct descriptor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,18 +29,18 @@ pub(super) struct Rings {
     slots: u16,
     /// The ring that got the last socket.
     newest: usize,
-    /// The ring whose events are taken first. It changes every time, so that a busy ring does not hold up the others.
-    first: usize,
+    alias: Alias,
 }
 
 impl Rings {
-    pub(super) fn new() -> Self {
+    pub(super) fn new() -> io::Result<Self> {
         Self::with_slots(nofile_limit().min(u16::MAX.into()) as u16)
     }
 
     /// Creates an empty set of rings with `slots` each.
-    pub(super) fn with_slots(slots: u16) -> Self {
-        Self { rings: Vec::new(), batch: Batch::new(), ahead: Ahead::new(), slots, newest: 0, first: 0 }
+    pub(super) fn with_slots(slots: u16) -> io::Result<Self> {
+        let alias = Alias::new()?;
+        Ok(Self { rings: Vec::new(), batch: Batch::new(), ahead: Ahead::new(), slots, newest: 0, alias })
     }
 
     /// Returns the number of slots in the maximum number of rings.
@@ -56,28 +58,41 @@ impl Rings {
         &mut self.rings[usize::from(place.ring)]
     }
 
-    /// Moves a socket into a ring with a free slot, creating one if necessary.
-    pub(super) fn adopt(&mut self, stream: Stream, poller: &Poller) -> io::Result<Place> {
-        let has_room = |ring: &Ring| ring.has_room();
-        if !self.rings.get(self.newest).is_some_and(has_room) {
-            self.newest = match self.rings.iter().position(has_room) {
+    /// Puts a socket into a ring with a free slot, creating one if necessary. `register` adds it to the poller.
+    pub(super) fn adopt(
+        &mut self,
+        stream: &Stream,
+        register: impl FnOnce(BorrowedFd<'_>) -> io::Result<()>,
+    ) -> io::Result<Place> {
+        if !self.rings.get(self.newest).is_some_and(Ring::has_room) {
+            self.newest = match self.rings.iter().position(Ring::has_room) {
                 Some(roomy) => roomy,
-                None => self.add(poller)?,
+                None => self.add()?,
             };
         }
+        self.alias.with(stream, register)?;
         let slot = self.rings[self.newest].adopt(stream)?;
         Ok(Place { ring: self.newest as u16, slot })
     }
 
-    fn add(&mut self, poller: &Poller) -> io::Result<usize> {
+    fn add(&mut self) -> io::Result<usize> {
         let index = self.rings.len();
         if index >= RINGS_MAX {
             return Err(io::Error::other("all rings are full"));
         }
-        let ring = Ring::new(self.slots)?;
-        poller.register(&ring, (index as u64) << 32 | u64::from(Sockets::RESERVED), Interest::Read)?;
-        self.rings.push(ring);
+        self.rings.push(Ring::new(self.slots)?);
         Ok(index)
+    }
+
+    /// Opens an ordinary descriptor for a socket, and lets `control` change its registration with the poller.
+    pub(super) fn open(
+        &mut self,
+        place: Place,
+        control: impl FnOnce(BorrowedFd<'_>) -> io::Result<()>,
+    ) -> io::Result<TcpStream> {
+        let socket = self.ring(place).install(place.slot)?;
+        self.alias.with(&socket, control)?;
+        Ok(socket)
     }
 
     /// Queues a read if there is space in the batch.
@@ -113,9 +128,10 @@ impl Rings {
         }
     }
 
-    /// Discards what was read in advance from a socket that is about to be closed.
-    pub(super) fn forget(&mut self, place: Place) {
+    /// Closes a socket with the next submission, and discards what was read from it in advance.
+    pub(super) fn close(&mut self, place: Place) {
         while self.ahead.take(place).is_some() {}
+        self.ring(place).close(place.slot);
     }
 
     /// Queues a write; returns `false` if the batch is full.
@@ -137,23 +153,8 @@ impl Rings {
         batch.finish(outcomes);
     }
 
-    /// Submits queued requests; returns whether there are already events.
-    pub(super) fn submit(&mut self) -> bool {
-        let mut is_ready = false;
-        for ring in &mut self.rings {
-            ring.submit();
-            is_ready |= ring.is_ready();
-        }
-        is_ready
-    }
-
-    /// Takes at most [`EVENTS_MAX`] events in total.
-    pub(super) fn collect(&mut self, ready: &mut Vec<Event>) {
-        let count = self.rings.len();
-        for offset in 0..count {
-            let ring = &mut self.rings[(self.first + offset) % count];
-            ring.collect(ready, EVENTS_MAX.saturating_sub(ready.len()));
-        }
-        self.first = (self.first + 1) % count.max(1);
+    /// Submits queued requests.
+    pub(super) fn submit(&mut self) {
+        self.rings.iter_mut().for_each(Ring::submit);
     }
 }

@@ -52,24 +52,14 @@ impl Rig {
         (far, self.sockets.adopt(stream, token, Interest::Read).expect("adopted"))
     }
 
-    /// Returns the next event with readiness. After events without readiness, the socket is armed again.
-    fn next(&mut self, socket: &mut Socket, interest: Interest) -> Event {
-        for _ in 0..200 {
-            self.sockets.wait(&mut self.ready, Duration::from_millis(50)).expect("waited");
-            let Some(event) = self.ready.first().copied() else { continue };
-            socket.fired();
-            if event.readable || event.writable {
-                return event;
-            }
-            self.sockets.watch(socket, TOKEN, interest).expect("watched");
-        }
-        panic!("{}: nothing happened in ten seconds", self.backend);
+    fn next(&mut self) -> Event {
+        self.sockets.wait(&mut self.ready, Duration::from_secs(10)).expect("waited");
+        *self.ready.first().unwrap_or_else(|| panic!("{}: nothing happened in ten seconds", self.backend))
     }
 
     fn is_quiet(&mut self) -> bool {
-        let wait = self.sockets.wait(&mut self.ready, Duration::from_millis(20));
-        wait.expect("waited");
-        self.ready.iter().all(|event| !event.readable && !event.writable)
+        self.sockets.wait(&mut self.ready, Duration::from_millis(20)).expect("waited");
+        self.ready.is_empty()
     }
 }
 
@@ -81,7 +71,7 @@ fn an_event_is_repeated_until_its_cause_is_gone() {
         far.write_all(b"hello").expect("written");
         let mut buffer = [0; 3];
         for expected in [&b"hel"[..], b"lo"] {
-            let event = rig.next(&mut socket, Interest::Read);
+            let event = rig.next();
             assert_eq!(event, Event { token: TOKEN, readable: true, writable: false, broken: false });
             let read = rig.sockets.read(&mut socket, &mut buffer).expect("open");
             assert_eq!(read, Read::Bytes(expected.len()));
@@ -90,7 +80,7 @@ fn an_event_is_repeated_until_its_cause_is_gone() {
         }
         assert!(rig.is_quiet());
         assert_eq!(rig.sockets.read(&mut socket, &mut buffer).expect("open"), Read::Blocked);
-        rig.sockets.release(socket, TOKEN);
+        rig.sockets.release(socket);
     });
 }
 
@@ -100,12 +90,11 @@ fn a_socket_can_be_used_elsewhere_and_its_place_again() {
         for _ in 0..3 {
             let (mut far, mut socket) = rig.connect(TOKEN);
             far.write_all(b"hello").expect("written");
-            rig.next(&mut socket, Interest::Read);
+            rig.next();
             let mut buffer = [0; 4096];
             assert_eq!(rig.sockets.read(&mut socket, &mut buffer).expect("open"), Read::Bytes(5));
             rig.sockets.watch(&mut socket, TOKEN, Interest::Read).expect("watched");
-            let mut near = rig.sockets.hand_out(socket, TOKEN).expect("an ordinary socket");
-            assert!(rig.is_quiet(), "the next wait ends the watch");
+            let mut near = rig.sockets.hand_out(socket).expect("an ordinary socket");
             far.write_all(b"more").expect("written");
             assert!(rig.is_quiet(), "not watched here any more");
             assert_eq!(near.read(&mut buffer).expect("non-blocking, and the bytes are there"), 4);
@@ -126,16 +115,30 @@ fn a_full_socket_blocks_and_reports_when_it_has_room() {
         while let Write::Bytes(bytes) = rig.sockets.writev(&mut socket, &slices).expect("open") {
             sent += bytes;
         }
-        // Change the interest while a request for reading is pending.
         rig.sockets.watch(&mut socket, TOKEN, Interest::Both).expect("watched");
         let mut received = vec![0; sent];
         far.read_exact(&mut received).expect("everything that was taken");
         assert!(received.iter().all(|byte| *byte == 1));
-        let event = rig.next(&mut socket, Interest::Both);
+        let event = rig.next();
         assert!(event.writable && !event.broken, "{event:?}");
         rig.sockets.watch(&mut socket, TOKEN, Interest::Read).expect("watched");
         assert!(rig.is_quiet());
-        rig.sockets.release(socket, TOKEN);
+        rig.sockets.release(socket);
+    });
+}
+
+#[test]
+fn a_change_of_one_socket_leaves_the_others_as_they_are() {
+    on_each(|rig| {
+        let [(mut first_far, mut first), (mut second_far, second)] = [1, 2].map(|token| rig.connect(token));
+        rig.sockets.watch(&mut first, 1, Interest::None).expect("watched");
+        first_far.write_all(b"x").expect("written");
+        assert!(rig.is_quiet());
+        second_far.write_all(b"x").expect("written");
+        assert_eq!(rig.next().token, 2);
+        let _near = rig.sockets.hand_out(second).expect("an ordinary socket");
+        rig.sockets.rename(&mut first, 3, Interest::Read).expect("renamed");
+        assert_eq!((rig.next().token, rig.ready.len()), (3, 1));
     });
 }
 
@@ -148,10 +151,10 @@ fn ends_are_seen_in_both_directions() {
         far.write_all(b"x").expect("the other direction is open");
         drop(far);
         let mut buffer = [0; 8];
-        assert!(rig.next(&mut socket, Interest::Read).readable);
+        assert!(rig.next().readable);
         assert_eq!(rig.sockets.read(&mut socket, &mut buffer).expect("open"), Read::Bytes(1));
         assert_eq!(rig.sockets.read(&mut socket, &mut buffer).expect("ended"), Read::Closed);
-        rig.sockets.release(socket, TOKEN);
+        rig.sockets.release(socket);
     });
 }
 
@@ -159,7 +162,7 @@ fn ends_are_seen_in_both_directions() {
 fn a_released_socket_is_closed_although_it_was_watched() {
     on_each(|rig| {
         let (mut far, socket) = rig.connect(TOKEN);
-        rig.sockets.release(socket, TOKEN);
+        rig.sockets.release(socket);
         assert!(rig.is_quiet(), "its own end is no news");
         assert_eq!(far.read(&mut [0; 8]).expect("closed in order"), 0);
     });
@@ -171,7 +174,7 @@ fn slots_are_used_again_and_rings_are_added() {
         return;
     }
     let mut rig = Rig::new(Backend::IoUring);
-    rig.sockets.rings = Some(Rings::with_slots(2));
+    rig.sockets.rings = Some(Rings::with_slots(2).expect("made"));
     for round in 0..3 {
         let mut pairs: Vec<_> = (0..5).map(|n| (n, rig.connect(n))).collect();
         for (n, (far, socket)) in &mut pairs {
@@ -185,11 +188,11 @@ fn slots_are_used_again_and_rings_are_added() {
             assert_eq!(buffer[0], *n as u8 + round);
         }
         assert_eq!(rig.sockets.rings.as_ref().expect("set").len(), 3);
-        for (n, (far, socket)) in pairs {
+        for (_, (far, socket)) in pairs {
             drop(far);
-            rig.sockets.release(socket, n);
+            rig.sockets.release(socket);
         }
-        assert!(rig.is_quiet() || round < 3);
+        assert!(rig.is_quiet());
     }
 }
 

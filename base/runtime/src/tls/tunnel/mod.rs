@@ -88,6 +88,11 @@ impl Tunnel {
         matches!(self.state, State::Silent(_) | State::Handshake(_))
     }
 
+    /// Returns whether data can be sent.
+    pub fn is_established(&self) -> bool {
+        matches!(self.state, State::Established(_))
+    }
+
     /// Returns whether the peer has not sent a complete record yet.
     pub fn is_silent(&self) -> bool {
         matches!(self.state, State::Silent(_))
