@@ -7,7 +7,7 @@ use crate::Instant;
 /// The time over which inputs and their senders are counted.
 const WINDOW: Duration = Duration::from_millis(100);
 
-/// The period is a millisecond for this many inputs a second. A tick of 2 ms then finds 1.6 of them, and a shorter one would
+/// The period is a millisecond for this many inputs a second in all loops of a kind. A tick of 2 ms then finds 1.6 of them, and a shorter one would
 /// save nothing.
 const INPUTS_PER_MS: u128 = 400;
 const PERIOD_MIN_MS: u128 = 2;
@@ -20,9 +20,10 @@ const SENDER_BITS_MIN: u32 = 24;
 const SHARED_SENDERS: u32 = 3;
 
 /// Chooses a period by the rate of a loop's inputs. Periods are powers of two, so loops with aligned clocks share their ticks.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct Tick {
     period_max: Duration,
+    loops: usize,
     period: Duration,
     is_shared: bool,
     /// The beginning of the window, one bit for each of its senders, and the number of its inputs.
@@ -33,9 +34,9 @@ pub struct Tick {
 }
 
 impl Tick {
-    /// With zero, the loop never ticks.
-    pub fn new(period_max: Duration) -> Self {
-        Self { period_max, ..Self::default() }
+    /// For one of `loops` that share a process's inputs. With a `period_max` of zero, it never ticks.
+    pub fn new(period_max: Duration, loops: usize) -> Self {
+        Self { period_max, loops, ..Self::default() }
     }
 
     /// Zero while the loop is not busy.
@@ -61,7 +62,8 @@ impl Tick {
         let elapsed = began.since(self.since);
         if elapsed >= WINDOW {
             let senders = self.senders.count_ones();
-            let ms = u128::from(self.inputs) * 1_000 / elapsed.as_millis() / INPUTS_PER_MS;
+            let ms =
+                u128::from(self.inputs) * self.loops as u128 * 1_000 / elapsed.as_millis() / INPUTS_PER_MS;
             let is_busy = senders >= SENDER_BITS_MIN && ms >= PERIOD_MIN_MS;
             let period =
                 Duration::from_millis(if is_busy { 1 << ms.ilog2() } else { 0 }).min(self.period_max);
@@ -69,7 +71,7 @@ impl Tick {
                 period,
                 is_shared: senders >= SHARED_SENDERS,
                 since: began,
-                ..Self::new(self.period_max)
+                ..Self::new(self.period_max, self.loops)
             };
         }
         let next = (began.0 + 1).checked_next_multiple_of(self.period.as_nanos() as u64);
@@ -82,8 +84,8 @@ mod tests {
     use super::*;
 
     /// Runs a second in which senders take turns, and returns the period in milliseconds.
-    fn period_ms(period_max_ms: u64, senders: u64, per_second: u64) -> u128 {
-        let mut tick = Tick::new(Duration::from_millis(period_max_ms));
+    fn period_ms((period_max_ms, loops): (u64, usize), senders: u64, per_second: u64) -> u128 {
+        let mut tick = Tick::new(Duration::from_millis(period_max_ms), loops);
         for input in 0..per_second {
             tick.handle_input((input % senders) as u32);
             tick.end_turn(Instant(input * 1_000_000_000 / per_second));
@@ -93,9 +95,10 @@ mod tests {
 
     #[test]
     fn the_period_grows_with_the_inputs_of_many_senders() {
-        assert_eq!([700, 900, 1_500, 1_700, 50_000].map(|rate| period_ms(4, 50, rate)), [0, 2, 2, 4, 4]);
-        assert_eq!([0, 1, 10].map(|most| period_ms(most, 50, 3_500)), [0, 1, 8]);
-        assert_eq!(period_ms(4, 10, 50_000), 0);
+        assert_eq!([700, 900, 1_500, 1_700, 50_000].map(|rate| period_ms((4, 1), 50, rate)), [0, 2, 2, 4, 4]);
+        assert_eq!([0, 1, 10].map(|most| period_ms((most, 1), 50, 3_500)), [0, 1, 8]);
+        assert_eq!([1, 2, 4].map(|loops| period_ms((4, loops), 50, 450)), [0, 2, 4]);
+        assert_eq!(period_ms((4, 1), 10, 50_000), 0);
     }
 
     #[test]

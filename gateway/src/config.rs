@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use throng_base::Full;
+use throng_base::{Full, Tick};
 use throng_gateway_core::{Claims, Denial, GatewayConfig};
 use throng_runtime::follow::Followed;
 use throng_runtime::tls::PeerTls;
@@ -75,9 +75,8 @@ pub enum Routers {
 
 /// Configuration common to the loops of all transports.
 pub struct LoopConfig {
-    /// The longest time for which a busy TCP loop leaves its clients unread. A QUIC loop never does, because its socket could
-    /// overflow.
-    pub tick_max: Duration,
+    /// When a busy TCP loop reads its clients. A QUIC loop reads them at once, because its socket could overflow.
+    pub tick: Tick,
     /// Thread name, for logs and profilers.
     pub name: String,
     /// Random id of this run of the loop.

@@ -75,7 +75,7 @@ pub fn spawn_tcp(mut config: LoopConfig, options: TcpOptions) -> io::Result<Gate
     let waker = Waker::new()?;
     let (handle, inbox) = GatewayHandle::new(config.id, ThreadKind::WebSocket, Wake::Epoll(waker.clone()));
     let name = config.name.clone();
-    let tick = Tick::new(config.tick_max);
+    let tick = config.tick.clone();
     let engine = Engine::new(config, inbox)?;
     let mut tcp_loop = TcpLoop::new(engine, waker, tick, options)?;
     let thread = std::thread::Builder::new().name(name).spawn(move || tcp_loop.run())?;

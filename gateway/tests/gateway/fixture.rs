@@ -8,6 +8,7 @@ use std::time::{Duration, Instant};
 
 use rustls::crypto::CryptoProvider;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, PrivatePkcs8KeyDer};
+use throng_base::Tick;
 use throng_gateway::tls::Certificate;
 use throng_gateway::{
     GatewayHandle, GatewayThread, HOLDERS, LoopConfig, LoopInput, QuicOptions, Routers, TcpOptions,
@@ -79,7 +80,7 @@ pub(crate) fn config(machine: GatewayConfig, routers: Routers) -> LoopConfig {
         seed,
         routers,
         verifier: Arc::new(Tokens),
-        tick_max: Duration::ZERO,
+        tick: Tick::default(),
         followed: None,
         objective: Some(Duration::from_millis(50)),
     }

@@ -7,6 +7,7 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 use std::{io, thread};
 
+use throng_base::Tick;
 use throng_gateway::tls::{CurrentCertificates, Domain, ServedCertificate, TicketSecret};
 use throng_gateway::{
     GatewayHandle, GatewayThread, HttpService, LoopConfig, LoopInput, QuicOptions, RemoteRouters, Routers,
@@ -273,7 +274,7 @@ impl Plan<'_> {
             machine: self.machine.clone(),
             seed: random_u64()?,
             routers: self.routers(id, &name),
-            tick_max: self.config.commit_delay,
+            tick: Tick::new(self.config.commit_delay, self.config.loops),
             verifier: Arc::clone(&self.verifier),
             followed: self.config.traces.as_ref().map(|traces| Arc::clone(&traces.followed)),
             objective: self.config.latency.is_recorded.then_some(self.config.latency.objective),

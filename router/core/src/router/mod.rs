@@ -81,8 +81,8 @@ mod transfer;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use throng_base::Instant;
 use throng_base::planted::{Bug, is_planted, note};
+use throng_base::{Instant, Tick};
 use throng_storage_core::groups::limits::NO_REPLICA;
 use throng_storage_core::groups::{
     Committed, ConfStep, GroupsOutput, PersistToken, ProposeConfError, RaftGroups,
@@ -265,7 +265,7 @@ impl<S: StateRead> Router<S> {
         let mut router = Self {
             queues: (0..count).map(|_| ShardQueue::default()).collect(),
             proposals: (0..count).map(|_| Proposals::default()).collect(),
-            rounds: Rounds::new(config.commit_delay),
+            rounds: Rounds::new(Tick::new(config.commit_delay, config.loops().count())),
             leaders: Leaders::new(config.node, count, config.loops().shards_of(config.own_loop)),
             outputs: Outputs::new(config.shards, keyed),
             presence: Presence::new(config.shards, config.presence_grace, keyed),
@@ -373,7 +373,12 @@ impl<S: StateRead> Router<S> {
             return;
         }
         let handled = match message {
-            PeerMessage::Raft(batch) => return self.groups.handle_peer(now, node, batch),
+            PeerMessage::Raft(batch) => {
+                if batch.messages.iter().any(|message| !message.entries.is_empty()) {
+                    self.rounds.handle_entries(self.now, node);
+                }
+                return self.groups.handle_peer(now, node, batch);
+            }
             PeerMessage::Router(message) => self.handle_router(node, message),
             PeerMessage::Snapshot(message) => self.handle_snapshot(node, message),
         };
@@ -523,6 +528,7 @@ impl<S: StateRead> Router<S> {
             self.groups.poll_timeout(),
             self.retry_at,
             self.rounds.gathers_until(self.now),
+            self.rounds.holds_writes_until(self.now),
             self.rounds.holds_commits_until(self.now),
             self.gathering.values().min().copied(),
             flush,
@@ -662,9 +668,11 @@ impl<S: StateRead> Router<S> {
             let has_proposed = self.propose_all();
             self.rounds.handle_round(self.now, has_proposed);
             if has_proposed {
+                self.rounds.handle_entries(self.now, self.config.node);
                 return Ok(true);
             }
         }
+        self.groups.hold_writes(self.rounds.poll_holds_writes(self.now));
         self.groups.hold_commits(self.rounds.holds_commits(self.now));
         if let Some(output) = self.groups.poll_output() {
             self.handle_store(output)?;

@@ -1,32 +1,53 @@
-//! Lets a busy loop propose all requests of a tick together
+//! Lets a busy loop propose all requests of a tick together, and write all its entries with one sync
 //! ([decision 0104](../../../../docs/decisions/0104-a-message-waits-once.md)).
 
 use core::time::Duration;
 
 use throng_base::{Instant, Tick};
 use throng_storage_core::state::StateRead;
-use throng_wire::ids::UserId;
+use throng_wire::ids::{NodeId, UserId};
 use throng_wire::link::GatewayId;
 
 use super::Router;
 use crate::limits::{COMMITS_HELD_TICKS, GATHERS_PER_TICK, ROUND_REQUESTS_MAX, UNHURRIED_WAIT};
 
-/// The requests that have arrived since the last round.
-#[derive(Debug)]
+/// Waits until each source that took part lately has made its contribution to a tick. Each source is one bit.
+#[derive(Debug, Default)]
 struct Gathering {
-    until: Instant,
-    requests: usize,
-    /// One bit for each of their gateways.
-    gateways: u64,
+    /// Set by the first contribution.
+    until: Option<Instant>,
+    arrived: u64,
+    /// The sources of the last two gatherings. With only one, a gathering that was cut short would split all later ones.
+    expected: [u64; 2],
+}
+
+impl Gathering {
+    fn add(&mut self, until: Instant, source: u64) {
+        self.until.get_or_insert(until);
+        self.arrived |= 1 << (source % 64);
+    }
+
+    fn waits_until(&self, now: Instant) -> Option<Instant> {
+        let missing = (self.expected[0] | self.expected[1]) & !self.arrived;
+        self.until.filter(|until| *until > now && missing != 0)
+    }
+
+    fn end(&mut self) {
+        if self.until.take().is_some() {
+            self.expected = [self.expected[1], core::mem::take(&mut self.arrived)];
+        }
+    }
 }
 
 #[derive(Debug, Default)]
 pub(super) struct Rounds {
     /// It follows the same rule as that of the gateways, whose requests it counts.
     tick: Tick,
-    gathering: Option<Gathering>,
-    /// The gateways of the last two rounds. With only one, a round that was cut short would split all later ones.
-    expected: [u64; 2],
+    /// The gateways whose requests have arrived since the last round, and the number of those requests.
+    gateways: Gathering,
+    requests: usize,
+    /// The leaders whose entries wait for the next group commit. This node may be one of them.
+    leaders: Gathering,
     /// When the last round began. All that is proposed in that turn belongs to it.
     proposed_at: Instant,
 }
@@ -39,17 +60,20 @@ impl<S: StateRead> Router<S> {
 }
 
 impl Rounds {
-    pub(super) fn new(period_max: Duration) -> Self {
-        Self { tick: Tick::new(period_max), ..Self::default() }
+    pub(super) fn new(tick: Tick) -> Self {
+        Self { tick, ..Self::default() }
     }
 
     /// Counts a request that needs an entry or a read index.
     pub(super) fn handle_request(&mut self, now: Instant, gateway: GatewayId, user: UserId) {
         self.tick.handle_input(user.slot().0.into());
-        let until = now + self.tick.period() / GATHERS_PER_TICK;
-        let gathering = self.gathering.get_or_insert(Gathering { until, requests: 0, gateways: 0 });
-        gathering.requests += 1;
-        gathering.gateways |= 1 << (gateway.0 % 64);
+        self.gateways.add(now + self.tick.period() / GATHERS_PER_TICK, gateway.0);
+        self.requests += 1;
+    }
+
+    /// Records that a leader's round has arrived.
+    pub(super) fn handle_entries(&mut self, now: Instant, leader: NodeId) {
+        self.leaders.add(now + self.tick.period() / GATHERS_PER_TICK, leader.0);
     }
 
     /// Whether several users have made requests lately.
@@ -64,9 +88,8 @@ impl Rounds {
 
     /// Records that the requests have had their chance, and whether anything was proposed.
     pub(super) fn handle_round(&mut self, now: Instant, has_proposed: bool) {
-        if let Some(gathering) = self.gathering.take() {
-            self.expected = [self.expected[1], gathering.gateways];
-        }
+        self.gateways.end();
+        self.requests = 0;
         if has_proposed {
             self.proposed_at = now;
         }
@@ -74,9 +97,21 @@ impl Rounds {
 
     /// Until when proposals wait for the requests of other gateways.
     pub(super) fn gathers_until(&self, now: Instant) -> Option<Instant> {
-        let Gathering { until, requests, gateways } = *self.gathering.as_ref()?;
-        let missing = (self.expected[0] | self.expected[1]) & !gateways;
-        (until > now && missing != 0 && requests < ROUND_REQUESTS_MAX).then_some(until)
+        self.gateways.waits_until(now).filter(|_| self.requests < ROUND_REQUESTS_MAX)
+    }
+
+    /// Until when the group commit waits for the entries of other leaders.
+    pub(super) fn holds_writes_until(&self, now: Instant) -> Option<Instant> {
+        self.leaders.waits_until(now)
+    }
+
+    /// Whether the group commit waits. If not, later entries belong to the next one.
+    pub(super) fn poll_holds_writes(&mut self, now: Instant) -> bool {
+        let holds = self.holds_writes_until(now).is_some();
+        if !holds {
+            self.leaders.end();
+        }
+        holds
     }
 
     /// Until when the announcements of commits wait for the packets of the next round.
@@ -98,7 +133,7 @@ mod tests {
 
     /// Returns a loop that has had so many requests in 100 ms, from three gateways.
     fn after(requests: u8) -> Rounds {
-        let mut rounds = Rounds::new(Duration::from_millis(4));
+        let mut rounds = Rounds::new(Tick::new(Duration::from_millis(4), 1));
         let began = Instant::from_millis(100);
         (0..requests).for_each(|n| rounds.handle_request(began, GatewayId((n % 3).into()), UserId([n; 16])));
         rounds.tick.end_turn(began);
@@ -136,6 +171,20 @@ mod tests {
             waits
         });
         assert_eq!(waits, [true, true, false]);
+    }
+
+    #[test]
+    fn a_busy_loop_writes_the_entries_of_all_leaders_together() {
+        let holds = |requests| {
+            let mut rounds = after(requests);
+            [1, 2, 3].into_iter().for_each(|leader| rounds.handle_entries(NOW, NodeId(leader)));
+            assert!(!rounds.poll_holds_writes(NOW));
+            [3, 1, 2].map(|leader| {
+                rounds.handle_entries(NOW, NodeId(leader));
+                rounds.poll_holds_writes(NOW)
+            })
+        };
+        assert_eq!([200, 50].map(holds), [[true, true, false], [false; 3]]);
     }
 
     #[test]

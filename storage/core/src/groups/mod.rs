@@ -104,6 +104,7 @@ pub struct RaftGroups {
     beats: Beats,
     commits: Beats,
     holds_commits: bool,
+    holds_writes: bool,
     next_tick: Instant,
     /// Ticks that pass before the one with the next heartbeats. All groups share it, so that they share a message.
     ticks_before_beat: usize,
@@ -155,6 +156,7 @@ impl RaftGroups {
             beats: Beats::default(),
             commits: Beats::default(),
             holds_commits: false,
+            holds_writes: false,
             next_tick: now + config.tick,
             ticks_before_beat: 0,
             is_calm: false,
@@ -441,7 +443,9 @@ impl RaftGroups {
             self.dirty = dirty;
             self.dirty.clear(); // Keeps the allocation.
         }
-        if let Some(persist) = self.persists.issue(self.now) {
+        if !self.holds_writes
+            && let Some(persist) = self.persists.issue(self.now)
+        {
             self.stats.persists += 1;
             self.outputs.push_back(persist);
         }
@@ -457,6 +461,11 @@ impl RaftGroups {
     /// Sets whether followers learn of commits only later, because the caller is about to send them more entries.
     pub fn hold_commits(&mut self, holds: bool) {
         self.holds_commits = holds;
+    }
+
+    /// Sets whether the open group commit stays open, because the caller expects more entries in a moment.
+    pub fn hold_writes(&mut self, holds: bool) {
+        self.holds_writes = holds;
     }
 
     fn announce_commits(&mut self) {

@@ -138,7 +138,7 @@ impl Node {
             router.handle_gateway_up(now, GatewayId(other as u64));
         }
         let (sessions, loops) = Default::default();
-        Self { router, gateway, tick: Tick::new(COMMIT_DELAY), reads_at: now, sessions, store, log, loops }
+        Self { router, gateway, tick: Tick::new(COMMIT_DELAY, 1), reads_at: now, sessions, store, log, loops }
     }
 }
 
