@@ -22,6 +22,7 @@ use crate::limits::{
     INPUT_MESSAGES_PER_TURN, INPUTS_PER_TURN, TOKENS_WAITING_MAX, VERIFICATIONS_PER_TURN, WALL_CLOCK_EVERY,
 };
 use crate::meter::{Meter, Reading};
+use crate::presence::PresenceRelay;
 use crate::report::Reporter;
 use crate::routers::RouterPort;
 
@@ -58,6 +59,7 @@ pub(crate) struct Engine {
     replies: BTreeMap<u64, Reply>,
     next_ticket: u64,
     reporter: Reporter,
+    presence: PresenceRelay,
     /// The other loops of this process, if it has a high-water mark.
     siblings: Vec<Arc<LoopStats>>,
     /// Connections that have returned from the HTTP service in this turn.
@@ -105,6 +107,7 @@ impl Engine {
             replies: BTreeMap::new(),
             next_ticket: 0,
             reporter: Reporter::default(),
+            presence: PresenceRelay::new(config.id),
             siblings: Vec::new(),
             returned: Vec::new(),
             pipes: Pipes::default(),
@@ -181,6 +184,7 @@ impl Engine {
             LoopInput::Router { node, mut messages, handed } => {
                 self.measure(|meter| meter.note_arrival(handed, &messages));
                 for message in &mut messages {
+                    self.presence.handle_message(node, message);
                     if let ToGateway::Nodes { nodes } = message {
                         self.routers.update_nodes(now, node, nodes.clone());
                     } else if let ToGateway::Gateways { gateways } = message {
@@ -189,11 +193,17 @@ impl Engine {
                 }
                 self.machine.handle_router_batch(now, node, messages);
             }
-            LoopInput::RouterUp(node) => self.machine.handle_router_up(now, node),
+            LoopInput::RouterUp(node) => {
+                self.presence.handle_router_up(node, &mut self.routers);
+                self.machine.handle_router_up(now, node);
+            }
             LoopInput::RouterDown(node) => {
                 self.routers.forget(node);
+                self.presence.handle_router_down(node);
                 self.machine.handle_router_down(now, node);
             }
+            LoopInput::Loops(loops) => self.presence.handle_loops(loops, &mut self.routers),
+            LoopInput::Relayed(node, message) => self.machine.handle_router(now, node, *message),
             LoopInput::Request(request) => {
                 let ServiceRequest { from, op, reply } = *request;
                 self.replies.insert(self.next_ticket, reply);

@@ -6,8 +6,8 @@
 //!   UDP (QUIC)           ─► QUIC loop   ─┘                               └─► routers elsewhere (peer links)
 //! ```
 //!
-//! [`spawn_tcp`] and [`spawn_quic`] start one loop on one thread. A node starts one TCP loop per core, all on one port
-//! (SO_REUSEPORT), and one QUIC loop. Each loop is a separate gateway with its own state machine,
+//! [`spawn_tcp`] and [`spawn_quic`] start one loop on one thread. A node starts several of each kind, all on one port
+//! (SO_REUSEPORT). Each loop is a separate gateway with its own state machine,
 //! [`throng_wire::link::GatewayId`] and links. Other threads communicate with it through its [`GatewayHandle`].
 //!
 //! A TCP connection whose first request is not for the WebSocket leaves its loop and goes to an [`HttpService`], if
@@ -27,6 +27,7 @@ mod http;
 mod journal;
 pub mod limits;
 mod meter;
+mod presence;
 mod quic;
 mod report;
 mod routers;

@@ -65,6 +65,7 @@ impl GatewayOut {
             | ToGateway::SeenBy { .. }
             | ToGateway::Audience { .. }
             | ToGateway::Presence { .. }
+            | ToGateway::SharedPresence { .. }
             | ToGateway::Gateways { .. }
                 if self.pending.len() >= GATEWAY_HINTS_MAX =>
             {
@@ -136,7 +137,9 @@ fn weight(message: &ToGateway) -> usize {
             ToGateway::Leads { shards } => shards.len() * OVERHEAD,
             ToGateway::Nodes { nodes } => nodes.len() * OVERHEAD,
             ToGateway::Gateways { gateways } => gateways.len() * 2 * OVERHEAD,
-            ToGateway::Presence { users, .. } => users.len() * OVERHEAD,
+            ToGateway::Presence { users, .. } | ToGateway::SharedPresence { users, .. } => {
+                users.len() * OVERHEAD
+            }
             ToGateway::LoggedOut { revocation, .. } => revocation.device_count() * 8,
             ToGateway::Audience { summary, .. } => summary.reads.len() * 16,
             ToGateway::SeenBy { marks, .. } => marks.len() * 44,
@@ -154,6 +157,7 @@ fn weight(message: &ToGateway) -> usize {
             | ToGateway::ReadUpdate { .. }
             | ToGateway::ReadsHidden { .. }
             | ToGateway::Evicted { .. }
+            | ToGateway::PresenceGap
             | ToGateway::Typing { .. }
             | ToGateway::Timing(_)
             | ToGateway::Unknown => 0,

@@ -56,6 +56,12 @@ pub enum ToRouter {
         /// The users, at most [`crate::limits::PEER_PRESENCES_MAX`].
         users: Vec<UserId>,
     },
+    /// Gateways that name the same process pass changes of presence on to each other, so only one of them needs them. That
+    /// one gets [`ToGateway::SharedPresence`]. A node of version 0.1 skips this, and sends the changes to each.
+    SharePresence {
+        /// The id of the process's first loop.
+        process: GatewayId,
+    },
     /// Answers [`ToGateway::Audience`] with the number of users who have the channel open at this gateway.
     Audience { channel: ChannelId, online: u32 },
     /// Renews the lease of a gateway process. One loop sends it for the whole process.
@@ -162,6 +168,15 @@ pub enum ToGateway {
         /// The users, at most [`crate::limits::PEER_PRESENCES_MAX`].
         users: Vec<UserPresence>,
     },
+    /// Changes of presence for all gateways of a process ([`ToRouter::SharePresence`]).
+    SharedPresence {
+        /// The users' tenant.
+        tenant: Tenant,
+        /// The users, at most [`crate::limits::PEER_PRESENCES_MAX`].
+        users: Vec<UserPresence>,
+    },
+    /// The link that carried [`ToGateway::SharedPresence`] has ended, so all gateways of the process may have missed changes.
+    PresenceGap,
     /// A registered user has chosen whether others see what the user reads. If not, the session does not see it of
     /// them.
     ReadsHidden {

@@ -28,11 +28,13 @@ struct Route {
     /// Incremented whenever the soft state at the shard's leader may be lost: after a new leader or term, or a broken
     /// link. Registrations of an older generation have to be renewed. 0 is never a current generation.
     generation: u32,
+    /// How often changes of presence may have been lost on the link of another loop.
+    presence_gaps: u32,
 }
 
 impl Routes {
     pub(crate) fn new(shards: u32) -> Self {
-        let unknown = Route { leader: None, term: 0, witnesses: Vec::new(), generation: 1 };
+        let unknown = Route { leader: None, term: 0, witnesses: Vec::new(), generation: 1, presence_gaps: 0 };
         Self { shards: vec![unknown; shards as usize], links: BTreeSet::new(), unreached: None, missed: None }
     }
 
@@ -49,6 +51,17 @@ impl Routes {
     /// See [`Route::generation`].
     pub(crate) fn generation(&self, shard: ShardId) -> u32 {
         self.shards[shard.0 as usize].generation
+    }
+
+    /// Like [`Self::generation`], but it also changes with [`Self::note_presence_gap`].
+    pub(crate) fn presence_generation(&self, shard: ShardId) -> u32 {
+        self.generation(shard).wrapping_add(self.shards[shard.0 as usize].presence_gaps)
+    }
+
+    pub(crate) fn note_presence_gap(&mut self, node: NodeId) {
+        for route in self.shards.iter_mut().filter(|route| route.leader == Some(node)) {
+            route.presence_gaps = route.presence_gaps.wrapping_add(1);
+        }
     }
 
     pub(crate) fn is_up(&self, node: NodeId) -> bool {

@@ -20,6 +20,9 @@ pub(crate) struct Watched {
     pub(crate) watchers: BTreeSet<Key>,
     /// Generation of the shard in which it was last asked; see [`crate::routes::Routes`].
     pub(crate) generation: u32,
+    /// Whether a shared change has arrived since the last question. It may have come through another loop, and overtaken an
+    /// older answer.
+    pub(crate) is_answer_outdated: bool,
 }
 
 /// All watch lists. Sessions without one take no space.
@@ -55,7 +58,12 @@ impl WatchLists {
         for who in users {
             let watched = self.users.entry(*who).or_insert_with(|| {
                 self.open.insert(*who);
-                Watched { presence: unknown(who.1), watchers: BTreeSet::new(), generation: 0 }
+                Watched {
+                    presence: unknown(who.1),
+                    watchers: BTreeSet::new(),
+                    generation: 0,
+                    is_answer_outdated: false,
+                }
             });
             watched.watchers.insert(session);
         }

@@ -39,6 +39,10 @@ pub enum LoopInput {
     RouterUp(NodeId),
     /// A router has become unreachable.
     RouterDown(NodeId),
+    /// All loops of the process, in the same order for each. They share the changes of presence from then on.
+    Loops(Vec<GatewayHandle>),
+    /// A message about presence that another loop has received from this node.
+    Relayed(NodeId, Box<ToGateway>),
     /// An operation for the shards.
     Request(Box<ServiceRequest>),
     /// A connection that returns from the HTTP service, with a request for the WebSocket. Only for TCP loops.

@@ -70,6 +70,7 @@ fn weight(message: &ToRouter) -> usize {
         ToRouter::Push { .. } => PUSH_ADDRESS_MAX,
         ToRouter::Unsubscribe { .. }
         | ToRouter::PushOffer
+        | ToRouter::SharePresence { .. }
         | ToRouter::Unregister { .. }
         | ToRouter::Typing { .. }
         | ToRouter::Audience { .. }

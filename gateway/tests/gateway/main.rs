@@ -6,6 +6,7 @@ mod echo;
 mod fixture;
 mod memory;
 mod memory_quic;
+mod presence;
 mod quic;
 mod remote;
 mod renewal;

@@ -7,7 +7,9 @@ use std::time::Instant;
 use crossbeam_channel::{Receiver, Sender, TrySendError, bounded};
 use throng_base::Full;
 use throng_gateway::{GatewayHandle, LoopInput, RouterSink};
-use throng_wire::frame::{Published, Registered, Subscribe, Subscribed};
+use throng_wire::frame::{
+    PresenceStatus, Published, Registered, Subscribe, Subscribed, UserPresence, Users, Watch,
+};
 use throng_wire::link::{Answer, Op, Reply, ToGateway, ToRouter};
 use throng_wire::{Attributes, ChannelId, Event, MemberNo, NodeId, Origin, Seq, ServerTs, ShardId, UserSeq};
 
@@ -28,7 +30,18 @@ impl FakeRouter {
     }
 
     pub(crate) fn handle(&mut self, message: ToRouter) -> Vec<ToGateway> {
-        let ToRouter::Request(request) = message else { return vec![] };
+        let request = match message {
+            ToRouter::Request(request) => request,
+            ToRouter::Presence { tenant, users } => {
+                let offline = |user| UserPresence {
+                    user,
+                    status: PresenceStatus::Offline,
+                    last_active_at: ServerTs(1),
+                };
+                return vec![ToGateway::Presence { tenant, users: users.into_iter().map(offline).collect() }];
+            }
+            _ => return vec![],
+        };
         let reply = |answer| ToGateway::Reply(Reply { id: request.id, result: Ok(answer) });
         match request.op {
             Op::Register(_) => {
@@ -55,6 +68,7 @@ impl FakeRouter {
                 let deliver = ToGateway::Deliver { channel, event, sender: request.user };
                 vec![reply(Answer::Published(Published { seq, ts, duplicate: false })), deliver]
             }
+            Op::Watch(Watch { users }) => vec![reply(Answer::Users(Users { users }))],
             other => panic!("the tests do not ask for {other:?}"),
         }
     }

@@ -420,7 +420,7 @@ pub const PRESENCE_GRACE: core::time::Duration = core::time::Duration::from_secs
 /// Interval between two batches of presence changes.
 pub const PRESENCE_PACE: core::time::Duration = core::time::Duration::from_millis(200);
 
-/// Changes of presence that a node sends in one batch, counted once per gateway. At 33 bytes each, a node spends less
+/// Changes of presence that a node sends in one batch, counted once per receiver. At 33 bytes each, a node spends less
 /// than 4 MB/s on presence, whatever happens.
 pub const PRESENCE_COPIES: usize = 20_000;
 

@@ -86,6 +86,7 @@ notices! {
     4 Presence { tenant, users as AtMost<PEER_PRESENCES_MAX> }
     5 Report { report, wants_list }
     6 Audience { channel, online }
+    7 SharePresence { process }
     20 PushOffer {}
     21 Push { report }
 }
@@ -109,6 +110,8 @@ notices! {
     15 Counted { channel, seq, count }
     16 Audience { summary, is_news }
     17 Signal { session, signal }
+    18 SharedPresence { tenant, users as AtMost<PEER_PRESENCES_MAX> }
+    19 PresenceGap {}
     20 Push { notice }
 }
 

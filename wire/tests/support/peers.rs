@@ -293,6 +293,7 @@ fn to_router() -> impl Strategy<Value = ToRouter> {
         }),
         1 => channel().prop_map(|channel| ToRouter::Unsubscribe { channel }),
         1 => Just(ToRouter::PushOffer),
+        1 => any::<u64>().prop_map(|id| ToRouter::SharePresence { process: GatewayId(id) }),
         1 => push_report().prop_map(|report| ToRouter::Push { report }),
         1 => (tenant(), user(), any::<u64>(), any::<bool>()).prop_map(|(tenant, user, session, is_final)| {
             ToRouter::Unregister { tenant, user, session: SessionRef(session), is_final }
@@ -355,6 +356,8 @@ fn to_gateway() -> impl Strategy<Value = ToGateway> {
         1 => (channel(), vec((user(), member()), 0..5))
             .prop_map(|(channel, members)| ToGateway::Typing { channel, members }),
         1 => (tenant(), vec(presence(), 0..5)).prop_map(|(tenant, users)| ToGateway::Presence { tenant, users }),
+        1 => (tenant(), vec(presence(), 0..5)).prop_map(|(tenant, users)| ToGateway::SharedPresence { tenant, users }),
+        1 => Just(ToGateway::PresenceGap),
         1 => (channel(), user(), marks()).prop_map(|(channel, user, marks)| {
             ToGateway::SeenBy { channel, marks: marks.into_iter().map(|mark| (user, mark)).collect() }
         }),

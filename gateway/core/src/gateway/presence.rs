@@ -6,8 +6,8 @@
 //!                               └─ answers, and all changes ─► filter ┘─► PRESENCE_UPDATE (change)
 //! ```
 //!
-//! Routers send every change to all gateways. Lost changes are repaired by asking again, so no shard has to know who
-//! watches its users.
+//! Routers send every change to one loop of each process, whose driver passes it on to the others. Lost changes are repaired
+//! by asking again, so no shard has to know who watches its users.
 
 use std::collections::BTreeMap;
 
@@ -100,6 +100,9 @@ impl Gateway {
         for (tenant, user) in users {
             if let Some(node) = self.routes.leader(self.routes.shard(user.slot())) {
                 questions.entry((node, tenant)).or_default().push(user);
+                if let Some(watched) = self.watch.users.get_mut(&(tenant, user)) {
+                    watched.is_answer_outdated = false;
+                }
             }
         }
         for ((node, tenant), users) in questions {
@@ -117,6 +120,7 @@ impl Gateway {
         node: NodeId,
         tenant: Tenant,
         users: &[UserPresence],
+        is_shared: bool,
     ) {
         let mut news: BTreeMap<Key, Vec<UserPresence>> = BTreeMap::new();
         for presence in users {
@@ -128,6 +132,10 @@ impl Gateway {
                 self.watch.open.insert(who);
                 continue;
             }
+            if watched.is_answer_outdated && !is_shared {
+                continue; // if the answer is the newer one, another change follows
+            }
+            watched.is_answer_outdated = is_shared;
             self.watch.open.remove(&who);
             let before = core::mem::replace(&mut watched.presence, *presence);
             let is_later = presence.last_active_at > before.last_active_at;
@@ -138,6 +146,13 @@ impl Gateway {
         for (key, users) in news {
             self.hint_presence(now, key, users);
         }
+    }
+
+    /// Asks again for the users of a node whose changes may have been lost.
+    pub(crate) fn presence_gap(&mut self, now: Instant, node: NodeId) {
+        self.routes.note_presence_gap(node);
+        self.renewal.start(now);
+        self.renew_some(now);
     }
 
     /// Sends changes on a session's stream.

@@ -156,7 +156,7 @@ impl Gateway {
                 return false;
             }
             *budget -= 1;
-            let generation = self.routes.generation(self.routes.shard(who.1.slot()));
+            let generation = self.routes.presence_generation(self.routes.shard(who.1.slot()));
             if core::mem::replace(&mut watched.generation, generation) != generation {
                 self.watch.open.insert(*who);
             }

@@ -49,7 +49,11 @@ impl Gateway {
                 self.reads_hidden(Key::from_u64(session.0), is_hidden);
             }
             ToGateway::Blockers { session, users } => self.blocked_by(now, Key::from_u64(session.0), users),
-            ToGateway::Presence { tenant, users } => self.presence_update(now, node, tenant, &users),
+            ToGateway::Presence { tenant, users } => self.presence_update(now, node, tenant, &users, false),
+            ToGateway::SharedPresence { tenant, users } => {
+                self.presence_update(now, node, tenant, &users, true)
+            }
+            ToGateway::PresenceGap => self.presence_gap(now, node),
             ToGateway::LoggedOut { session, revocation } => {
                 let key = Key::from_u64(session.0);
                 let token = self.sessions.get(key).map(|found| (found.device, found.registration.issued_s()));

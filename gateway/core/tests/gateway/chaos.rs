@@ -299,6 +299,7 @@ impl Chaos {
             }
             ToRouter::Unregister { .. }
             | ToRouter::PushOffer
+            | ToRouter::SharePresence { .. }
             | ToRouter::Push { .. }
             | ToRouter::Typing { .. }
             | ToRouter::Audience { .. }

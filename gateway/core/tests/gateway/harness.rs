@@ -558,6 +558,7 @@ impl FakeRouter {
             | ToRouter::Audience { .. }
             | ToRouter::Report { .. }
             | ToRouter::PushOffer
+            | ToRouter::SharePresence { .. }
             | ToRouter::Push { .. } => Vec::new(),
             ToRouter::Presence { tenant, users } => {
                 let is_online = |user: &UserId| self.registered.values().any(|other| other == user);

@@ -200,7 +200,21 @@ fn lost_changes_are_repaired() {
 }
 
 #[test]
-fn watched_users_are_asked_for_again_after_a_change_of_leader() {
+fn an_answer_does_not_undo_a_shared_change_that_has_overtaken_it() {
+    let (mut world, alice, _) = two();
+    world.send(alice, watch(7, &["carol"], false));
+    world.received(alice);
+    let carol =
+        UserPresence { user: user("carol"), status: PresenceStatus::Online, last_active_at: ServerTs(6) };
+    world.router_says(NODE, ToGateway::SharedPresence { tenant: Tenant(0), users: vec![carol] });
+    world.router_says(NODE, report("carol", PresenceStatus::Offline));
+    assert_eq!(world.received(alice), ["PRESENCE_UPDATE: Online"]);
+    world.pass_alive(alice, Duration::from_secs(4));
+    assert_eq!(world.received(alice), ["PRESENCE_UPDATE: Offline"], "the answer to a later question counts");
+}
+
+#[test]
+fn watched_users_are_asked_for_again_after_a_change_of_leader_or_a_gap() {
     let (mut world, alice, _) = two();
     let users: Vec<UserId> = (1..=WATCHED_USERS_MAX as u128).map(|n| UserId(n.to_be_bytes())).collect();
     let presence = Presence { request: RequestId(7), is_invisible: false, users };
@@ -216,6 +230,13 @@ fn watched_users_are_asked_for_again_after_a_change_of_leader() {
     };
     assert!(asked(&mut world) < 10, "a few each time");
     world.lead_all(NODE, 2);
+    assert_eq!(asked(&mut world), WATCHED_USERS_MAX);
+
+    world.is_answering = true;
+    world.pass_alive(alice, Duration::from_secs(3));
+    world.is_answering = false;
+    assert!(asked(&mut world) < 10, "all were answered");
+    world.router_says(NODE, ToGateway::PresenceGap);
     assert_eq!(asked(&mut world), WATCHED_USERS_MAX);
 }
 

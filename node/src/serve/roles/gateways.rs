@@ -168,6 +168,10 @@ impl GatewayRole {
                 spawn_quic(config, options)
             })?);
         }
+        let loops = Vec::from_iter(threads.iter().map(|thread| thread.handle().clone()));
+        for handle in &loops {
+            let _ = handle.send(LoopInput::Loops(loops.clone())); // a loop that misses it keeps getting its own copies
+        }
         Ok(Self { threads, quic_loops, backend, websocket: address, certificate, for_browsers, grace: None })
     }
 

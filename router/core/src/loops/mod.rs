@@ -149,7 +149,9 @@ impl Loops {
             ToRouter::Unregister { user, .. } => self.of_user(user),
             ToRouter::Push { report } => self.of_report(report),
             ToRouter::Report { .. } | ToRouter::Unknown { .. } => LoopId::FIRST,
-            ToRouter::PushOffer => return self.ids().for_each(|to| pass(to, ToRouter::PushOffer)),
+            ToRouter::PushOffer | ToRouter::SharePresence { .. } => {
+                return self.ids().for_each(|to| pass(to, message.clone()));
+            }
             &ToRouter::Presence { tenant, ref users } => {
                 for (to, users) in grouped(users.iter().map(|user| (self.of_user(user), *user))) {
                     pass(to, ToRouter::Presence { tenant, users });

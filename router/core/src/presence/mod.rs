@@ -31,7 +31,11 @@ pub(crate) enum Output {
         gateway: GatewayId,
         message: ToGateway,
     },
-    ToAllGateways(ToGateway),
+    /// For all gateways.
+    Changes {
+        tenant: Tenant,
+        users: Vec<UserPresence>,
+    },
     ToSubscribers {
         channel: ChannelId,
         message: ToGateway,
@@ -127,11 +131,15 @@ impl Presence {
         self.typing.forget(|channel| ShardId::of_channel(channel, self.shards.len() as u32) == shard);
     }
 
-    /// `gateways` is the number of gateways that get every change of presence, times the loops that share the limit.
-    pub(crate) fn handle_timeout(&mut self, cx: &mut Context<'_, impl StateRead>, gateways: usize) {
+    /// `copies` returns the number of gateways that get every change of presence, times the loops that share the limit.
+    pub(crate) fn handle_timeout(
+        &mut self,
+        cx: &mut Context<'_, impl StateRead>,
+        copies: impl FnOnce() -> usize,
+    ) {
         self.send_typing(cx.now);
         self.finish_late_surveys(cx);
-        self.send_news(cx, gateways);
+        self.send_news(cx, copies);
         self.store_last_seen(cx);
     }
 

@@ -1,7 +1,7 @@
 //! The online status of users (SPEC §17), derived from the registered sessions.
 //!
 //! ```text
-//!   first session ────────────────────────────────────────► news ─► all gateways
+//!   first session ────────────────────────────────────────► news ─► each process with gateways
 //!   last session ended by CLOSE or a logout ──────────────►  │      every 200 ms, within a budget
 //!   last session lost ─► grace period ─► has not returned ─►─┘
 //! ```
@@ -231,7 +231,7 @@ impl Presence {
     }
 
     /// Ends grace periods, and sends news unless the node is busy with messages.
-    pub(super) fn send_news(&mut self, cx: &Context<'_, impl StateRead>, gateways: usize) {
+    pub(super) fn send_news(&mut self, cx: &Context<'_, impl StateRead>, copies: impl FnOnce() -> usize) {
         self.end_graces(cx);
         if self.news.is_empty() || cx.now < self.send_at {
             return;
@@ -240,7 +240,7 @@ impl Presence {
         if cx.is_busy {
             return;
         }
-        let most = (PRESENCE_COPIES / gateways.max(1)).clamp(1, PEER_PRESENCES_MAX);
+        let most = (PRESENCE_COPIES / copies().max(1)).clamp(1, PEER_PRESENCES_MAX);
         let mut batches: BTreeMap<Tenant, Vec<UserPresence>> = BTreeMap::new();
         for _ in 0..most {
             let Some(who) = self.next_news() else { break };
@@ -248,7 +248,7 @@ impl Presence {
         }
         for (tenant, users) in batches.into_iter().filter(|(_, users)| !users.is_empty()) {
             self.sent += users.len() as u64;
-            self.outputs.push_back(Output::ToAllGateways(ToGateway::Presence { tenant, users }));
+            self.outputs.push_back(Output::Changes { tenant, users });
         }
     }
 

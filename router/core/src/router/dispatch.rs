@@ -75,7 +75,7 @@ impl<S: StateRead> Router<S> {
     pub(super) fn dispatch_timeout(&mut self) -> Result<(), Fatal> {
         let cx = &mut context!(self);
         self.exchange.handle_timeout(cx)?;
-        self.presence.handle_timeout(cx, self.outputs.gateways() * self.config.loops().count());
+        self.presence.handle_timeout(cx, || self.outputs.receivers.count() * self.config.loops().count());
         self.receipts.handle_timeout(cx)?;
         self.receipts.send_audiences(cx, |shard, channel| self.outputs.has_subscribers(shard, channel));
         self.notifications.handle_timeout(cx, &self.presence)
@@ -150,10 +150,10 @@ impl<S: StateRead> Router<S> {
     }
 
     fn carry_out_presence(&mut self, output: presence::Output) {
-        use presence::Output::{Online, Store, ToAllGateways, ToNode, ToSubscribers, WentOffline};
+        use presence::Output::{Changes, Online, Store, ToNode, ToSubscribers, WentOffline};
         match output {
             presence::Output::ToGateway { gateway, message } => self.outputs.send(gateway, message),
-            ToAllGateways(message) => self.outputs.send_to_all(&message),
+            Changes { tenant, users } => self.outputs.send_presence(tenant, &users),
             ToSubscribers { channel, message } => self.send_to_subscribers(&channel, &message),
             ToNode { node, message } => self.send_router(node, message),
             Online { link, id, users } => {

@@ -69,6 +69,7 @@ mod proposals;
 mod queue;
 mod reactions;
 mod reads;
+mod receivers;
 mod retain;
 mod rounds;
 mod search;
@@ -357,6 +358,7 @@ impl<S: StateRead> Router<S> {
                 let handled = self.serve_watched(loads::Watched { link, tenant, users, rounds: 0 });
                 self.stop_on_error(handled);
             }
+            ToRouter::SharePresence { process } => self.outputs.receivers.share(gateway, process),
             ToRouter::Audience { .. } if !self.presence.is_on() => {}
             ToRouter::Audience { channel, online } => self.receipts.handle_online(gateway, &channel, online),
             ToRouter::Report { .. } => {} // the driver keeps the leases

@@ -4,10 +4,12 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use throng_wire::cause::Cause;
-use throng_wire::ids::{ChannelId, ShardId};
+use throng_wire::frame::UserPresence;
+use throng_wire::ids::{ChannelId, ShardId, Tenant};
 use throng_wire::link::{Answer, GatewayId, Refusal, Reply, ToGateway};
 
 use super::output::Output;
+use super::receivers::Receivers;
 use crate::context::Link;
 use crate::few::Few;
 use crate::hash::{Keyed, Table};
@@ -17,6 +19,7 @@ use crate::limits::{GATEWAYS_MAX, SUBSCRIPTIONS_MAX};
 pub(super) struct Outputs {
     links: BTreeMap<GatewayId, u64>,
     next_link: u64,
+    pub(super) receivers: Receivers,
     /// By shard. Invariant: empty unless this node serves the shard.
     subscribers: Vec<Table<ChannelId, Few<GatewayId>>>,
     subscriptions: usize,
@@ -26,7 +29,14 @@ pub(super) struct Outputs {
 impl Outputs {
     pub(super) fn new(shards: u32, keyed: Keyed) -> Self {
         let subscribers = (0..shards).map(|_| Table::with_hasher(keyed)).collect();
-        Self { links: BTreeMap::new(), next_link: 0, subscribers, subscriptions: 0, queue: VecDeque::new() }
+        Self {
+            links: BTreeMap::new(),
+            next_link: 0,
+            receivers: Receivers::default(),
+            subscribers,
+            subscriptions: 0,
+            queue: VecDeque::new(),
+        }
     }
 
     /// Records that a gateway's link is established; returns false if there are too many.
@@ -36,6 +46,7 @@ impl Outputs {
         }
         self.next_link += 1;
         self.links.insert(gateway, self.next_link);
+        self.receivers.add(gateway);
         true
     }
 
@@ -43,6 +54,9 @@ impl Outputs {
     pub(super) fn link_down(&mut self, gateway: GatewayId) -> bool {
         if self.links.remove(&gateway).is_none() {
             return false;
+        }
+        if let Some(successor) = self.receivers.remove(gateway) {
+            self.send(successor, ToGateway::PresenceGap);
         }
         for subscribers in &mut self.subscribers {
             // This iterates over a hash table, but the order has no visible effect.
@@ -52,10 +66,6 @@ impl Outputs {
             });
         }
         true
-    }
-
-    pub(super) fn gateways(&self) -> usize {
-        self.links.len()
     }
 
     /// The current link of a gateway.
@@ -89,6 +99,11 @@ impl Outputs {
         self.queue.extend(
             self.links.keys().map(|&gateway| Output::ToGateway { gateway, message: message.clone() }),
         );
+    }
+
+    pub(super) fn send_presence(&mut self, tenant: Tenant, users: &[UserPresence]) {
+        let copies = self.receivers.copies(tenant, users);
+        self.queue.extend(copies.map(|(gateway, message)| Output::ToGateway { gateway, message }));
     }
 
     /// Sends a message to each gateway that is subscribed to a channel.

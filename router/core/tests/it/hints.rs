@@ -402,6 +402,40 @@ fn a_new_leader_reports_unknown_for_one_grace_period_and_never_offline() {
 }
 
 #[test]
+fn each_process_gets_one_copy_of_a_change_also_after_its_receiver_is_lost() {
+    let mut world = settled(1);
+    // 24 processes of 12 loops. `GATEWAY` names no process, like one of version 0.1.
+    for (process, own) in (1..=24).flat_map(|process| (0..12).map(move |own| (process * 100, own))) {
+        let now = world.now;
+        let gateway = GatewayId(process + own);
+        world.node(1).router.handle_gateway_up(now, gateway);
+        tell(&mut world, 1, gateway, ToRouter::SharePresence { process: GatewayId(process) });
+    }
+    let copies = |world: &mut World, n: u8| {
+        register(world, n, n.into(), false);
+        world.pass_ms(1_000);
+        let heard = world.node(1).heard.drain(..).filter_map(|(gateway, message)| match message {
+            ToGateway::Presence { users, .. } => Some((gateway.0, "own", users.len())),
+            ToGateway::SharedPresence { users, .. } => Some((gateway.0, "shared", users.len())),
+            ToGateway::PresenceGap => Some((gateway.0, "gap", 0)),
+            _ => None,
+        });
+        Vec::from_iter(heard)
+    };
+    let mut expected = Vec::from_iter((1..=24).map(|process| (process * 100, "shared", 1)));
+    expected.push((GATEWAY.0, "own", 1));
+    assert_eq!(copies(&mut world, 1), expected);
+
+    let now = world.now;
+    for lost in [100, 205].into_iter().chain(2_400..2_412).rev() {
+        world.node(1).router.handle_gateway_down(now, GatewayId(lost));
+    }
+    expected.remove(23);
+    expected.splice(..1, [(101, "gap", 0), (101, "shared", 1)]);
+    assert_eq!(copies(&mut world, 2), expected);
+}
+
+#[test]
 fn the_sessions_of_a_lost_gateway_share_its_grace_period() {
     let mut world = settled(1);
     for n in 1..=3 {
