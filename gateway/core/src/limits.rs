@@ -145,22 +145,23 @@ pub const BUSY_RETRY_MS: u32 = 50;
 /// Maximum number of subscriptions per session.
 pub const SUBSCRIPTIONS_PER_SESSION: usize = 1_024;
 
-/// Maximum number of channels with local subscribers in one loop.
-pub const CHANNELS_MAX: u32 = 1 << 20;
+/// Maximum number of channels with local subscribers in one loop, which holds the sessions of three cores.
+pub const CHANNELS_MAX: u32 = 3 << 20;
 
 /// Maximum number of pairs of sessions and users that they watch, in one loop. Each takes up to 100 bytes.
-pub const WATCHES_MAX: usize = 1 << 20;
+pub const WATCHES_MAX: usize = 3 << 20;
 
-/// Maximum number of pairs of sessions and users who have blocked them, in one loop: 16 MiB. Further sessions of blocked
+/// Maximum number of pairs of sessions and users who have blocked them, in one loop: 48 MiB. Further sessions of blocked
 /// users see no typing and no marks.
-pub const BLOCKERS_PER_LOOP: usize = 1 << 20;
+pub const BLOCKERS_PER_LOOP: usize = 3 << 20;
 
 /// Interval at which a loop asks again for watched users about whom it has no answer. After a change of leader, most are
 /// unknown for 15 s.
 pub const WATCH_TICK: Duration = Duration::from_secs(3);
 
-/// Maximum number of watched users that a loop asks for in one tick, in addition to those of new watch lists: 440 KB.
-pub const WATCH_ASKS_MAX: usize = 16_384;
+/// Maximum number of watched users that a loop asks for in one tick, in addition to those of new watch lists: 880 KB.
+/// That covers [`WATCHES_MAX`] in [`WATCH_REFRESH_TICKS`].
+pub const WATCH_ASKS_MAX: usize = 32_768;
 
 /// Number of ticks in which a loop asks once for every watched user: 5 minutes. This repairs lost changes (SPEC
 /// W-PRES-6).

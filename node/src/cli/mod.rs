@@ -364,7 +364,7 @@ pub(crate) struct ClusterStartArgs {
     /// Restart nodes that exit.
     #[arg(long)]
     pub(crate) restart: bool,
-    /// Settings for all nodes, in the format that `throng config` prints. Addresses, directories and the number of loops
+    /// Settings for all nodes, in the format that `throng config` prints. Addresses and directories
     /// are set by this command. Nodes that join later read the same file.
     #[arg(long, value_name = "FILE")]
     pub(crate) config: Option<PathBuf>,

@@ -121,16 +121,17 @@ pub(crate) struct ServeArgs {
     /// Additional address that echoes WebSocket messages, for conformance tests.
     #[arg(long, value_name = "ADDR", value_parser = crate::address::resolve)]
     pub(crate) ws_echo: Option<SocketAddr>,
-    /// Number of gateway event loops for WebSocket. Defaults to one per core.
+    /// Number of gateway event loops for WebSocket. Defaults to one for every three cores, or one per core without a router.
     #[arg(long, value_name = "N")]
     pub(crate) loops: Option<usize>,
     /// Number of gateway event loops for QUIC. Defaults to `--loops`.
     #[arg(long, value_name = "N")]
     pub(crate) quic_loops: Option<usize>,
-    /// Number of router loops, 1 to 16. Defaults to `--loops`, or to 1 if that is 2.
+    /// Number of router loops, 1 to 16. Defaults to one for every three cores, or for every two without a gateway.
+    /// With `--loops`, it defaults to that number, or to 1 if that is 2.
     #[arg(long, value_name = "N", overrides_with = "router_loops")]
     pub(crate) router_loops: Option<usize>,
-    /// Number of nodes that share the memory of this machine. It divides the default size of the caches.
+    /// Number of nodes that share this machine. It divides the cores and the default size of the caches.
     #[arg(long, value_name = "N")]
     pub(crate) local_nodes: Option<NonZeroU64>,
     /// I/O back end for WebSocket sessions: `auto`, `epoll` or `io_uring`.

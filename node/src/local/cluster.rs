@@ -25,7 +25,6 @@ use crate::keys::peer_certificates;
 use crate::operate::local_cluster::{CLUSTER_FILE, LocalCluster, LocalNode, gone, load};
 use crate::operate::settle::{Unsettled, await_settled};
 use crate::settings::accounts::DATABASE_FILE;
-use crate::settings::config::cores;
 
 /// Time limit for a node to become ready.
 const READY_TIMEOUT: Duration = Duration::from_secs(60);
@@ -270,8 +269,6 @@ fn serve_args(dir: &Path, cluster: &LocalCluster, node: &LocalNode) -> Vec<OsStr
     flag("--peer-cert", tls.certificate.into());
     flag("--peer-key", tls.key.into());
     flag("--peer-ca", tls.authorities.into());
-    // The nodes share the cores of this machine, so a loop per core in each node would only add contention.
-    flag("--loops", (cores() / cluster.nodes.len()).max(1).to_string().into());
     flag("--local-nodes", cluster.nodes.len().to_string().into());
     if let Some(shards) = cluster.shards {
         flag("--shards", shards.to_string().into());

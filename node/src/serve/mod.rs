@@ -3,7 +3,7 @@
 //! ```text
 //!  main thread: tokio (operations port, signals)
 //!  router thread ─ log thread, flush thread          (roles router,storage)
-//!  gateway threads: one WebSocket loop and one QUIC loop per core   (role gateway)
+//!  gateway threads: loops for WebSocket, and as many for QUIC       (role gateway)
 //! ```
 
 use std::future::pending;

@@ -18,7 +18,6 @@ use throng_router_core::machines::Retention;
 use throng_runtime::tls::PeerTlsFiles;
 use throng_runtime::{Backend, PeerAddress};
 use throng_storage::LogDriver;
-use throng_storage_core::groups::limits::LOOPS_MAX;
 use throng_tokens::TokenSettings;
 use throng_wire::{NodeId, SLOTS, limits};
 
@@ -34,6 +33,7 @@ use crate::settings::drain::{DrainSection, DrainSettings};
 use crate::settings::keep::{RetentionSection, ScrubPlan, ScrubSection};
 use crate::settings::latency::LatencySection;
 use crate::settings::log::LogSection;
+use crate::settings::loops::Loops;
 use crate::settings::media::{MediaSection, MediaSettings};
 use crate::settings::memory::{self, Caches, MemoryLimit};
 use crate::settings::profile::{ClientLimits, Profile};
@@ -172,27 +172,27 @@ impl LimitsSection {
         (!grace.is_zero()).then_some(grace)
     }
 
-    fn merge_cpu_percent(&self, loops: usize) -> Option<NonZeroU32> {
-        let default = MERGE_CPU_PERCENT_PER_LOOP.saturating_mul(loops as u32);
+    fn merge_cpu_percent(&self, cores: usize) -> Option<NonZeroU32> {
+        let default = MERGE_CPU_PERCENT_PER_CORE.saturating_mul(cores as u32);
         NonZeroU32::new(self.merge_cpu_percent.unwrap_or(default))
     }
 
-    fn background_bytes_per_second(&self, loops: usize) -> Option<u64> {
+    fn background_bytes_per_second(&self, cores: usize) -> Option<u64> {
         match self.background_mb_per_second {
-            None => Some(loops as u64 * BACKGROUND_BYTES_PER_LOOP),
+            None => Some(cores as u64 * BACKGROUND_BYTES_PER_CORE),
             Some(0) => None,
             Some(megabytes) => Some(megabytes.saturating_mul(1_000_000)),
         }
     }
 }
 
-/// Default write rate of flushes and compactions, bytes per second per gateway loop (one per core): three times the
+/// Default write rate of flushes and compactions, bytes per second for each core: three times the
 /// rate at which one core's share of 128-byte messages fills the state store (decision 0029).
-const BACKGROUND_BYTES_PER_LOOP: u64 = 40_000_000;
+const BACKGROUND_BYTES_PER_CORE: u64 = 40_000_000;
 
-/// Default share of one core for a compaction, in percent per gateway loop. Compactions take about 12 % of a saturated node's CPU
+/// Default share of one core for a compaction, in percent for each core. Compactions take about 12 % of a saturated node's CPU
 /// time, so they keep up with this share (decision 0029).
-const MERGE_CPU_PERCENT_PER_LOOP: u32 = 15;
+const MERGE_CPU_PERCENT_PER_CORE: u32 = 15;
 
 /// Minimum write rate, bytes per second. At a lower one, a flush of 32 MiB takes more than eight seconds.
 const BACKGROUND_BYTES_MIN: u64 = 4_000_000;
@@ -228,6 +228,8 @@ pub(crate) struct Config {
     pub(crate) acme: Option<AcmeSettings>,
     /// Certificate, private key and authority for links to other nodes and gateways.
     pub(crate) peer_tls: Option<PeerTlsFiles>,
+    /// The cores for which thread pools and background work are sized.
+    pub(crate) cores: usize,
     /// Number of gateway loops for WebSocket.
     pub(crate) loops: usize,
     /// Number of gateway loops for QUIC.
@@ -325,7 +327,7 @@ impl Config {
         let data_dir = args.data_dir.clone().or(file.data_dir.clone()).unwrap_or("throng-data".into());
         let roles = Roles::resolve(args.role.as_deref(), file.roles.as_deref())?;
         let number = args.node_id.or(file.cluster.node_id);
-        let loops = args.loops.or(file.loops).unwrap_or_else(cores);
+        let loops = Loops::new(args.loops.or(file.loops), cores(args), roles);
         let acme = file.acme.resolve(args.domain.as_deref(), file.domain.as_ref())?;
         let proxies = file.proxies.resolve()?;
         let latency = file.latency.resolve(args.probes)?;
@@ -348,9 +350,10 @@ impl Config {
             tls: tls(args.tls_cert.clone().or(file.tls_cert), args.tls_key.clone().or(file.tls_key))?,
             acme,
             peer_tls: peer_tls(args, [file.peer_cert, file.peer_key, file.peer_ca])?,
-            loops,
-            quic_loops: args.quic_loops.or(file.quic_loops).unwrap_or(loops),
-            router_loops: router_loops(args.router_loops.or(file.router_loops), loops)?,
+            cores: loops.cores,
+            loops: loops.gateway,
+            quic_loops: args.quic_loops.or(file.quic_loops).unwrap_or(loops.gateway),
+            router_loops: loops.router(args.router_loops.or(file.router_loops))?,
             backend: backend(args.backend.as_deref().or(file.backend.as_deref()))?,
             log_driver: log_driver(file.log_driver.as_deref())?,
             has_small_segments: args.small_segments,
@@ -368,8 +371,8 @@ impl Config {
             handshake_ms: file.limits.handshake_ms.unwrap_or(PHASE_TIMEOUT_DEFAULT.as_millis() as u32),
             presence_grace: file.limits.presence_grace(),
             http_idle: file.limits.http_idle_ms.map_or(IDLE_DEFAULT, |ms| Duration::from_millis(ms.into())),
-            background_bytes_per_second: file.limits.background_bytes_per_second(loops),
-            merge_cpu_percent: file.limits.merge_cpu_percent(loops),
+            background_bytes_per_second: file.limits.background_bytes_per_second(loops.cores),
+            merge_cpu_percent: file.limits.merge_cpu_percent(loops.cores),
             clients: file.limits.clients(profile, file.allowances.resolve(limits_people)?, proxies),
             discovery: file.discovery.resolve(args)?,
             memory,
@@ -530,16 +533,6 @@ fn backend(name: Option<&str>) -> Result<Option<Backend>, Failure> {
     }
 }
 
-/// On two cores, a second loop only takes time from the gateway and the log (decision 0005).
-fn router_loops(wanted: Option<usize>, cores: usize) -> Result<usize, Failure> {
-    match wanted {
-        None if cores <= 2 => Ok(1),
-        None => Ok(cores.min(LOOPS_MAX)),
-        Some(loops @ 1..=LOOPS_MAX) => Ok(loops),
-        Some(_) => Err(Failure::Config(format!("router_loops must be between 1 and {LOOPS_MAX}"))),
-    }
-}
-
 fn cluster(args: &ServeArgs, in_file: Option<String>) -> Result<Option<[u8; 16]>, Failure> {
     args.cluster_id.clone().or(in_file).map(|id| cluster_id(&id)).transpose()
 }
@@ -586,9 +579,10 @@ fn loopback(port: u16) -> SocketAddr {
     (Ipv4Addr::LOCALHOST, port).into()
 }
 
-/// Returns the number of cores that this process may use.
-pub(crate) fn cores() -> usize {
-    std::thread::available_parallelism().map_or(1, usize::from)
+/// Returns this node's share of the cores that it may use.
+fn cores(args: &ServeArgs) -> usize {
+    let nodes = args.local_nodes.map_or(1, u64::from) as usize;
+    (std::thread::available_parallelism().map_or(1, usize::from) / nodes).max(1)
 }
 
 /// Returns a number of six digits for a process without a router. It is the same after a restart.

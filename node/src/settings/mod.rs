@@ -14,6 +14,7 @@ pub(crate) mod given;
 pub(crate) mod keep;
 pub(crate) mod latency;
 pub(crate) mod log;
+mod loops;
 pub(crate) mod media;
 pub(crate) mod memory;
 mod oidc;

@@ -30,7 +30,7 @@ pub(crate) fn start(
         cluster: format.cluster,
         epoch: format.epoch,
         shards: format.shards,
-        threads: config.loops,
+        threads: config.cores,
         purge_within: config.purge_every,
         secret: random_id()?,
     };

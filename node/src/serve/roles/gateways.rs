@@ -1,4 +1,4 @@
-//! The gateway role: one WebSocket loop and one QUIC loop per core. The api role has only the former, which
+//! The gateway role: loops for WebSocket and loops for QUIC. The api role has only the former, which
 //! pass on all connections to the HTTP service and its operations to the routers.
 
 use std::net::{SocketAddr, TcpListener};

@@ -88,7 +88,7 @@ impl HttpRole {
             idle: config.http_idle,
             connection_time_max: limits::CONNECTION_TIME_MAX,
             connections_max: connections_max(config),
-            threads: config.loops,
+            threads: config.cores,
             origins: config.clients.origins.clone().unwrap_or_default(),
             chat_app,
             probe_tenant: config.latency.has_probes.then_some(PROBE_TENANT),
@@ -191,7 +191,7 @@ pub(crate) fn media(config: &Config, history: History) -> Option<MediaOptions> {
     let MediaSettings { public_endpoint, file_bytes_max, user_kb_max, tenant_kb_max, .. } =
         config.media.clone();
     let mut store =
-        store_options(media_location(config)?, public_endpoint, config.loops.div_ceil(2), history);
+        store_options(media_location(config)?, public_endpoint, config.cores.div_ceil(2), history);
     store.record = Some(config.data_dir.join(MEDIA_RECORD));
     Some(MediaOptions { store, file_bytes_max, user_kb_max, tenant_kb_max })
 }
