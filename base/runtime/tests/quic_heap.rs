@@ -8,6 +8,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
+use rustls::CipherSuite;
 use rustls::pki_types::{PrivateKeyDer, PrivatePkcs8KeyDer};
 use throng_runtime::limits::QUIC_CONNECTION_BYTES;
 use throng_runtime::quic::{
@@ -63,15 +64,16 @@ fn configs() -> (QuicServerConfig, QuicClientConfig) {
     let key = PrivatePkcs8KeyDer::from(made.signing_key.serialize_der());
     let mut roots = rustls::RootCertStore::empty();
     roots.add(root.clone()).expect("a certificate");
-    let provider = Arc::new(provider());
+    let mut like_a_browser = provider();
+    like_a_browser.cipher_suites.sort_by_key(|suite| suite.suite() != CipherSuite::TLS13_AES_128_GCM_SHA256);
     let versions = &[&rustls::version::TLS13];
-    let server = rustls::ServerConfig::builder_with_provider(provider.clone())
+    let server = rustls::ServerConfig::builder_with_provider(Arc::new(provider()))
         .with_protocol_versions(versions)
         .expect("TLS 1.3")
         .with_no_client_auth()
         .with_single_cert(vec![root], PrivateKeyDer::Pkcs8(key))
         .expect("they fit");
-    let client = rustls::ClientConfig::builder_with_provider(provider)
+    let client = rustls::ClientConfig::builder_with_provider(Arc::new(like_a_browser))
         .with_protocol_versions(versions)
         .expect("TLS 1.3")
         .with_root_certificates(roots)

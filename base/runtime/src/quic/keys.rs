@@ -19,9 +19,17 @@ const KEY_BYTES: usize = 32;
 /// Length of a header protection sample in all suites of TLS 1.3, in bytes (RFC 9001 §5.4.3 and §5.4.4).
 const SAMPLE_BYTES: usize = 16;
 
+/// The suites in the order of preference. The first two have compact keys, and the second needs SHA-384, which makes a
+/// handshake slower.
+static PREFERRED: [SupportedCipherSuite; 3] = [
+    ring::cipher_suite::TLS13_CHACHA20_POLY1305_SHA256,
+    ring::cipher_suite::TLS13_AES_256_GCM_SHA384,
+    ring::cipher_suite::TLS13_AES_128_GCM_SHA256,
+];
+
 /// Created once, because rustls needs suites with a static lifetime.
 static SUITES: LazyLock<Vec<SupportedCipherSuite>> =
-    LazyLock::new(|| ring::default_provider().cipher_suites.into_iter().filter_map(resting).collect());
+    LazyLock::new(|| PREFERRED.into_iter().filter_map(resting).collect());
 
 /// Returns the crypto provider for the TLS configurations of QUIC servers and clients: ring, with compact keys.
 pub fn provider() -> CryptoProvider {
@@ -171,9 +179,8 @@ mod tests {
 
     #[test]
     fn stored_keys_encrypt_and_decrypt_like_those_of_rustls() {
-        let theirs = ring::default_provider().cipher_suites;
         assert_eq!(SUITES.len(), 3);
-        for (ours, theirs) in SUITES.iter().zip(theirs) {
+        for (ours, theirs) in SUITES.iter().zip(PREFERRED) {
             let make = |suite: &SupportedCipherSuite, side| {
                 let suite = suite.tls13().expect("TLS 1.3");
                 Keys::initial(Version::V1, suite, suite.quic.expect("QUIC"), b"8394c8f03e515708", side)

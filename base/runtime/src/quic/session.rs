@@ -223,7 +223,9 @@ pub(super) struct ServerTls {
 impl ServerTls {
     /// # Errors
     /// The configuration does not support QUIC.
-    pub(super) fn new(config: rustls::ServerConfig) -> Result<Self, rustls::Error> {
+    pub(super) fn new(mut config: rustls::ServerConfig) -> Result<Self, rustls::Error> {
+        // Browsers prefer AES-128-GCM, whose keys take 3 KB more for each connection.
+        config.ignore_client_order = true;
         let initial = initial_suite(config.crypto_provider())?;
         Ok(Self { config: Arc::new(config), initial })
     }

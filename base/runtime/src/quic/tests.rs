@@ -4,6 +4,8 @@ use std::net::{SocketAddr, UdpSocket};
 use std::sync::Arc;
 use std::time::Duration;
 
+use rustls::crypto::CryptoProvider;
+use rustls::crypto::ring::cipher_suite::TLS13_AES_128_GCM_SHA256;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, PrivatePkcs8KeyDer};
 
 use super::*;
@@ -18,6 +20,10 @@ fn socket() -> UdpSocket {
 
 /// Returns matching configurations for a server and a client.
 fn configs() -> (QuicServerConfig, QuicClientConfig) {
+    configs_with(provider())
+}
+
+fn configs_with(of_client: CryptoProvider) -> (QuicServerConfig, QuicClientConfig) {
     let made = rcgen::generate_simple_self_signed(vec!["localhost".to_owned()]).expect("made");
     let root: CertificateDer<'static> = made.cert.der().clone();
     let key = PrivateKeyDer::Pkcs8(PrivatePkcs8KeyDer::from(made.signing_key.serialize_der()));
@@ -30,7 +36,7 @@ fn configs() -> (QuicServerConfig, QuicClientConfig) {
         .with_no_client_auth()
         .with_single_cert(vec![root], key)
         .expect("they fit");
-    let client = rustls::ClientConfig::builder_with_provider(Arc::new(provider()))
+    let client = rustls::ClientConfig::builder_with_provider(Arc::new(of_client))
         .with_protocol_versions(versions)
         .expect("TLS 1.3")
         .with_root_certificates(roots)
@@ -57,7 +63,10 @@ struct World {
 
 impl World {
     fn new(rules: QuicRules) -> Self {
-        let (server, config) = configs();
+        Self::with_configs(rules, configs())
+    }
+
+    fn with_configs(rules: QuicRules, (server, config): (QuicServerConfig, QuicClientConfig)) -> Self {
         let clock = Clock::new();
         let poller = Poller::new().expect("epoll");
         let server = QuicEndpoint::server(socket().into(), &server, rules, clock).expect("a server");
@@ -333,5 +342,14 @@ fn with_too_many_silent_connections_the_oldest_is_evicted_after_its_minimum_time
     let key = world.connect();
     world.until(|event| *event == QuicEvent::Closed(silent, Some(u64::from(LATE))));
     assert_eq!(world.until(|_| true), QuicEvent::Opened(key, world.address));
+    world.echo(key, b"hello");
+}
+
+#[test]
+fn a_client_with_only_the_mandatory_cipher_connects() {
+    let provider = CryptoProvider { cipher_suites: vec![TLS13_AES_128_GCM_SHA256], ..provider() };
+    let mut world = World::with_configs(rules(), configs_with(provider));
+    let key = world.connect();
+    world.until(|event| matches!(event, QuicEvent::Opened(..)));
     world.echo(key, b"hello");
 }
