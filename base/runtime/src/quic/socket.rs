@@ -57,7 +57,7 @@ impl Socket {
         self.state.max_gso_segments().min(QUIC_SEGMENTS_MAX)
     }
 
-    /// Appends the datagrams received by one call; returns `false` if there were none.
+    /// Appends the datagrams received by one call; returns `false` if that has emptied the socket.
     pub(super) fn receive(&mut self, datagrams: &mut Vec<Datagram>) -> io::Result<bool> {
         let mut about = [RecvMeta::default(); QUIC_RECEIVE_BUFFERS];
         let mut chunks = self.buffer.chunks_exact_mut(DATAGRAM_BYTES_MAX);
@@ -81,7 +81,7 @@ impl Socket {
                 });
             }
         }
-        Ok(true)
+        Ok(count == QUIC_RECEIVE_BUFFERS)
     }
 
     /// Sends a datagram, or several of equal size to one peer.
