@@ -5,7 +5,7 @@ use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
 use crossbeam_channel::{Receiver, RecvTimeoutError, Sender, TrySendError, bounded};
-use throng_storage_core::state::{Change, StateError, WriteBatch};
+use throng_storage_core::state::{BufferScale, Change, StateError, WriteBatch};
 
 use crate::background;
 use crate::limits::{
@@ -15,10 +15,11 @@ use crate::limits::{
 use crate::report::{Cause, Report, SubmitError, guarded};
 use crate::state::RocksState;
 
-/// The limits at which written batches are flushed, whichever is reached first.
+/// The limits at which written batches are flushed, whichever is reached first. Up to the state's [`BufferScale`], `bytes` and
+/// the longer wait grow with the state, so that each merge of the first level gets as many new bytes as it rewrites.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FlushPolicy {
-    /// The number of bytes written since the last flush.
+    /// The number of bytes written since the last flush; not zero.
     pub bytes: usize,
     /// The age of the oldest unflushed batch. Once the files of the state are larger than `bytes`, a batch that is not
     /// urgent may wait [`FLUSH_DELAY_FACTOR`] times as long while others keep arriving, once the thread has run that long.
@@ -73,7 +74,7 @@ impl<T: Copy + Send + 'static> Flusher<T> {
         pressure: impl FnMut(u32) + Send + 'static,
         written: impl FnMut(T, &WriteBatch) + Send + 'static,
     ) -> io::Result<Self> {
-        let (jobs, queue) = bounded(FLUSH_QUEUE_MAX);
+        let (jobs, queue) = bounded(state.scale().times(FLUSH_QUEUE_MAX));
         let worker = Worker {
             state,
             policy,
@@ -143,8 +144,8 @@ struct Due {
 }
 
 impl Due {
-    fn after_batch(before: Option<Self>, now: Instant, delay: Duration, may_wait: bool) -> Self {
-        let own = now + if may_wait { delay * FLUSH_DELAY_FACTOR } else { delay };
+    fn after_batch(before: Option<Self>, now: Instant, delay: Duration, delays_max: u32) -> Self {
+        let own = now + delay * delays_max;
         let deadline = before.map_or(own, |before| before.deadline.min(own));
         // The batches of a busy router are a little more than one delay apart.
         Self { at: deadline.min(now + 2 * delay), deadline }
@@ -192,13 +193,16 @@ impl<T: Copy> Worker<T> {
         let bytes: usize = batch.iter().map(Change::bytes).sum();
         // A process that always dies young would never flush, and replay more of its log at each start.
         let is_young = self.started.elapsed() < self.policy.delay * FLUSH_DELAY_FACTOR;
-        let may_wait = !is_urgent && !is_young && self.state.file_bytes()? > self.policy.bytes as u64;
+        let flushes_stored = self.state.file_bytes()? / self.policy.bytes as u64;
+        let scale = BufferScale::new(flushes_stored / u64::from(COMPACT_FILES)).min(self.state.scale());
+        let may_wait = !is_urgent && !is_young && flushes_stored > 0;
+        let delays_max = if may_wait { FLUSH_DELAY_FACTOR * u32::from(scale.get()) } else { 1 };
         let now = Instant::now();
         let before = self.open.take();
         let bytes = bytes + before.as_ref().map_or(0, |written| written.bytes);
-        let due = Due::after_batch(before.map(|written| written.due), now, self.policy.delay, may_wait);
+        let due = Due::after_batch(before.map(|written| written.due), now, self.policy.delay, delays_max);
         self.open = Some(Written { token, bytes, due });
-        let enough = bytes >= self.policy.bytes || due.at <= now;
+        let enough = bytes >= scale.times(self.policy.bytes) || due.at <= now;
         if enough { self.flush() } else { Ok(None) }
     }
 
@@ -230,7 +234,8 @@ mod tests {
     fn due_after(may_wait: &[bool]) -> Option<u64> {
         let start = Instant::now();
         let due = may_wait.iter().zip(0..).fold(None, |due, (&may_wait, second)| {
-            Some(Due::after_batch(due, start + Duration::from_secs(second), FLUSH_DELAY, may_wait))
+            let delays_max = if may_wait { FLUSH_DELAY_FACTOR } else { 1 };
+            Some(Due::after_batch(due, start + Duration::from_secs(second), FLUSH_DELAY, delays_max))
         });
         Some((due?.at - start).as_secs())
     }

@@ -1,4 +1,5 @@
-//! The drivers' limits and how they were calculated.
+//! The drivers' limits and how they were calculated. Those marked as *scaled* are multiplied by the node's
+//! [`BufferScale`](throng_storage_core::state::BufferScale).
 
 use std::time::Duration;
 
@@ -42,6 +43,13 @@ pub const SEGMENT_PATIENCE: Duration = Duration::from_secs(2);
 /// up from the log.
 pub const LOG_BUDGET_BYTES: u64 = 16 * layout::SEGMENT_BYTES;
 
+/// What each further step of the scale adds to the budget. It exceeds what a step lets the routers leave unflushed.
+pub const LOG_BUDGET_STEP_BYTES: u64 = 4 * layout::SEGMENT_BYTES;
+
+/// The free space that each step of the scale needs when a node starts. A step takes about 1 GiB of it, for the log, the reserve
+/// and a merge of the first level.
+pub const SCALE_STEP_FREE_BYTES: u64 = 16 << 30;
+
 /// A log that exceeds its budget for this long is not just waiting for the next flush, so a warning is logged.
 pub const OVER_BUDGET_PATIENCE: Duration = Duration::from_secs(30);
 
@@ -60,11 +68,13 @@ pub const OPEN_SEGMENTS_MAX: usize = 8;
 /// as this node then find their entries in memory.
 pub const TAIL_ENTRIES: u64 = 64;
 
-/// The capacity of the flush thread's queue, in batches. Each loop limits its own to half of its share.
+/// The capacity of the flush thread's queue, in batches; scaled. Each loop limits its own to half of its share.
 pub const FLUSH_QUEUE_MAX: usize = 96 * store::LOOPS_MAX;
 
 /// Batches are flushed together once they reach this size. This makes one large SST file instead of many small ones.
 /// Each file costs three syncs and, when it is merged with a whole level, many times its own size in compaction.
+///
+/// It is scaled as far as the state fills the scaled first level, so a flush has at most an eighth of a larger state.
 pub const FLUSH_BYTES: usize = 32 << 20;
 
 /// Batches are also flushed once the oldest is this old. This limits how much a restart has to replay; no data is at
@@ -72,7 +82,7 @@ pub const FLUSH_BYTES: usize = 32 << 20;
 pub const FLUSH_DELAY: Duration = Duration::from_secs(3);
 
 /// How many times as long a large state waits under steady load. A merge rewrites a whole level, however small the new
-/// files are (decision 0029).
+/// files are (decision 0029). It is scaled with [`FLUSH_BYTES`].
 pub const FLUSH_DELAY_FACTOR: u32 = 10;
 
 /// How often RocksDB's pressure is checked while it is high and no batches are written.
@@ -106,7 +116,8 @@ pub const SPACE_POLL: Duration = Duration::from_millis(250);
 /// The minimum space that client writes must leave free ([`crate::Space::reserve`]). It covers the work in flight when
 /// clients are stopped.
 pub const SPACE_RESERVE_MIN: u64 = 48 << 20;
-/// The maximum space that client writes must leave free, so that large disks do not lose too much.
+/// The maximum space that client writes must leave free, so that large disks do not lose too much. Each further step of the
+/// scale adds as much again.
 pub const SPACE_RESERVE_MAX: u64 = 256 << 20;
 
 /// The minimum size of the reserve file, which takes a fortieth of the disk within these limits. It is enough to flush
@@ -115,7 +126,7 @@ pub const RESERVE_BYTES_MIN: u64 = 16 << 20;
 /// The maximum size of the reserve file.
 pub const RESERVE_BYTES_MAX: u64 = 64 << 20;
 
-/// The free space that a flush needs: the data collected between two flushes, and the overhead of its files. If less is
+/// The free space that a flush needs: the data collected between two flushes, and the overhead of its files; scaled. If less is
 /// free, the reserve file is deleted.
 pub const FLUSH_ROOM: u64 = 48 << 20;
 
@@ -140,10 +151,10 @@ pub const BLOCK_CACHE_BYTES: usize = 64 << 20;
 /// next to the pinned ones.
 pub const BLOCK_CACHE_SHARD_BYTES: usize = 16 << 20;
 
-/// The maximum size of all memtables together. RocksDB flushes them (atomically) when they reach it.
+/// The maximum size of all memtables together; scaled. RocksDB flushes them (atomically) when they reach it.
 pub const WRITE_BUFFERS_BYTES: usize = 144 << 20;
 
-/// The maximum size of one table's memtable. It exceeds [`FLUSH_BYTES`] so that the flush thread decides when to flush.
+/// The maximum size of one table's memtable; scaled. It exceeds [`FLUSH_BYTES`] so that the flush thread decides when to flush.
 pub const WRITE_BUFFER_BYTES: usize = 64 << 20;
 
 /// The default age at which a file of the state is merged into the last level. It is RocksDB's own default.
@@ -153,7 +164,7 @@ pub const COMPACT_AFTER: Duration = Duration::from_secs(30 * 86_400);
 /// [`LEVEL_BYTES`], so a merge writes about twice the new data. (With 4 × 8 MiB it was nine times.)
 pub const COMPACT_FILES: u32 = 8;
 
-/// The size of the first sorted level. See [`COMPACT_FILES`].
+/// The size of the first sorted level; scaled. See [`COMPACT_FILES`].
 pub const LEVEL_BYTES: u64 = 256 << 20;
 
 /// RocksDB's threads: one for flushes and three for compactions. It runs one compaction at a time unless they fall behind, as
@@ -167,12 +178,16 @@ pub const MERGE_PAUSE_MAX: Duration = Duration::from_millis(50);
 /// The bytes that one core rewrites per second for a purge. A merge writes 50 MB, and new rows may need four fifths of its time.
 pub const PURGE_BYTES_PER_SECOND: u64 = 10_000_000;
 
-/// The number of level-0 files from which merges do not pause. With a flush every 30 s, a merge has two minutes until then.
+/// The number of level-0 files from which merges do not pause. A merge has the time of four flushes until then.
 pub const URGENT_FILES: u32 = 12;
-/// The backlog of all levels from which merges do not pause. RocksDB slows writers down at eight times as much.
+/// The backlog of all levels from which merges do not pause; scaled.
 pub const URGENT_BYTES: u64 = 8 << 30;
+/// The backlog at which writes are slowed down; scaled. It is RocksDB's own default.
+pub const SLOWDOWN_BYTES: usize = 64 << 30;
+/// The backlog at which writes are stopped; scaled. It is RocksDB's own default.
+pub const STOP_BYTES: usize = 256 << 30;
 
-/// The number of level-0 files at which writes are slowed down. A burst may leave this much work behind: 24 × 32 MiB.
+/// The number of level-0 files at which writes are slowed down. A burst may leave this much work behind: 24 flushes.
 pub const SLOWDOWN_FILES: u32 = 24;
 /// The number of level-0 files at which writes are stopped. See [`SLOWDOWN_FILES`].
 pub const STOP_FILES: u32 = 48;

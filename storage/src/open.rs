@@ -14,13 +14,14 @@ use std::path::Path;
 use std::sync::Arc;
 
 use throng_storage_core::log::{Generation, LogId, SegmentHeader, limits};
+use throng_storage_core::state::BufferScale;
 use throng_wire::ids::{Epoch, NodeId};
 
 use crate::convert::{CONVERSIONS, STATE_DIR, convert};
 use crate::durable::{remove_dir, rename_synced, sync_dir, write_synced};
 use crate::error::{Doing, OpenError};
 use crate::format::{FORMAT, FORMATTING, Format, read_format};
-use crate::limits::OPEN_ROOM;
+use crate::limits::{FLUSH_BYTES, FLUSH_DELAY, LOG_BUDGET_STEP_BYTES, OPEN_ROOM, SCALE_STEP_FREE_BYTES};
 use crate::lock::{DataLock, LOCK};
 use crate::log::fs::OsFs;
 use crate::log::{Log, LogConfig, files};
@@ -71,6 +72,16 @@ impl OpenOptions {
             log: LogConfig::default(),
             state: StateConfig::default(),
         }
+    }
+
+    /// Enlarges the write buffers, the first level and the log's budget, as far as the free space and the rate of background
+    /// writes allow.
+    pub fn scale_up(&mut self, wanted: BufferScale, free_bytes: u64) {
+        // Later batches are not visible to reads until a flush has ended.
+        let rate = self.state.background_bytes_per_second.unwrap_or(u64::MAX);
+        let by_rate = rate.saturating_mul(FLUSH_DELAY.as_secs()) / FLUSH_BYTES as u64;
+        self.state.scale = wanted.min(BufferScale::new(by_rate.min(free_bytes / SCALE_STEP_FREE_BYTES)));
+        self.log.budget_bytes += self.state.scale.extra(LOG_BUDGET_STEP_BYTES);
     }
 }
 

@@ -27,7 +27,7 @@ use rocksdb::{
     FlushOptions, MultiThreaded, ReadOptions, ReadTier, WriteOptions,
 };
 use throng_storage_core::state::{
-    Change, Rows, StateError, StateRead, StateWrite, TABLES, Table, WriteBatch,
+    BufferScale, Change, Rows, StateError, StateRead, StateWrite, TABLES, Table, WriteBatch,
 };
 
 pub use blocks::BlockCounts;
@@ -122,6 +122,11 @@ impl RocksState {
             .ok_or_else(|| StateError(format!("table {} is missing", name(table))))
     }
 
+    /// Returns the scale with which the database was opened.
+    pub fn scale(&self) -> BufferScale {
+        self.inner.config.scale
+    }
+
     /// Queries the file system that holds the database.
     pub(crate) fn space(&self) -> std::io::Result<Space> {
         Space::of(self.inner.db.path())
@@ -192,7 +197,7 @@ impl RocksState {
     pub fn flush_all(&self) -> Result<(), StateError> {
         let tables = [self.table(TABLES[0])?, self.table(TABLES[1])?, self.table(TABLES[2])?];
         if let Some(dir) = self.inner.db.path().parent() {
-            Reserve::of(dir).make_room(FLUSH_ROOM);
+            Reserve::of(dir).make_room(FLUSH_ROOM * u64::from(self.scale().get()));
         }
         let mut options = FlushOptions::default();
         options.set_wait(true);

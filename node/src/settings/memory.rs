@@ -12,8 +12,10 @@ use std::path::{Path, PathBuf};
 use throng_gateway_core::MemoryUse;
 use throng_gateway_core::limits::{CONNECT_COST, CONNECTS_PERCENT};
 use throng_observability::resources::SOCKET_BYTES;
+use throng_router_core::limits::UNFLUSHED_BYTES_MAX;
 use throng_router_core::machines::MemoryLimits;
 use throng_storage::limits::WRITE_BUFFERS_BYTES;
+use throng_storage_core::state::BufferScale;
 
 use crate::error::Failure;
 
@@ -28,6 +30,9 @@ const CACHES_BYTES_MIN: u64 = 8_000_000;
 
 /// The default total size of the caches on a node with the lowest usable memory limit, bytes.
 const SMALLEST_NODE_CACHES_BYTES: u64 = 64 << 20;
+
+/// The memory for each step of the write buffers' scale, bytes. Full buffers take less than 4 % of it.
+const SCALE_STEP_BYTES: u64 = 4_000_000_000;
 
 /// Returns the lowest usable memory limit, in megabytes. A node accepts clients up to 70 % of its limit, so that much
 /// must hold the program, its full caches and the first clients.
@@ -56,6 +61,8 @@ pub(crate) struct Caches {
     /// The block cache of the state store.
     pub(crate) blocks: usize,
     pub(crate) machines: MemoryLimits,
+    /// The largest scale of the write buffers that the memory allows.
+    pub(crate) buffer_scale: BufferScale,
 }
 
 impl Caches {
@@ -66,7 +73,9 @@ impl Caches {
         let quarter =
             (cache_mb.map_or(default, |mb| u64::from(mb) * 1_000_000).max(CACHES_BYTES_MIN) / 4) as usize;
         let machines = MemoryLimits { event_bytes: quarter, object_bytes: 2 * quarter };
-        Self { blocks: quarter, machines }
+        // Unflushed events cannot be evicted, so their cache must have room for them.
+        let steps = (available / SCALE_STEP_BYTES).min((quarter / UNFLUSHED_BYTES_MAX) as u64);
+        Self { blocks: quarter, machines, buffer_scale: BufferScale::new(steps) }
     }
 }
 
@@ -242,11 +251,19 @@ mod tests {
     #[test]
     fn the_caches_follow_the_memory_unless_their_size_is_set() {
         let megabytes = |cache_mb, available: u64| {
-            let Caches { blocks, machines } = Caches::new(cache_mb, available * 1_000_000);
+            let Caches { blocks, machines, .. } = Caches::new(cache_mb, available * 1_000_000);
             [blocks, machines.event_bytes, machines.object_bytes].map(|bytes| bytes / 1_000_000)
         };
         assert_eq!([megabytes(None, 100), megabytes(None, 16_410)], [[16, 16, 33], [1_016, 1_016, 2_033]]);
         assert_eq!(megabytes(Some(40), 16_410), [10, 10, 20]);
+    }
+
+    #[test]
+    fn the_write_buffers_follow_the_memory_as_far_as_the_caches_allow() {
+        let scale =
+            |cache_mb, gigabytes: u64| Caches::new(cache_mb, gigabytes * 1_000_000_000).buffer_scale.get();
+        assert_eq!([1, 7, 8, 24, 64, 256].map(|gigabytes| scale(None, gigabytes)), [1, 1, 2, 6, 16, 16]);
+        assert_eq!([300, 2_000, 60_000].map(|cache_mb| scale(Some(cache_mb), 32)), [1, 2, 8]);
     }
 
     #[test]

@@ -565,7 +565,7 @@ pub const PREFETCH_AFTER_MISS: core::time::Duration = core::time::Duration::from
 pub const LOAD_ENTRIES_MAX: usize = 32;
 
 /// Bytes applied but not flushed, in equal parts for the loops. Above it, the state store is not keeping up and sends
-/// are BUSY.
+/// are BUSY. This limit and those of unflushed batches are multiplied by [`crate::RouterConfig::buffer_scale`].
 pub const UNFLUSHED_BYTES_MAX: usize = 192 * 1024 * 1024;
 
 /// Commands are rate-limited if the state store is fewer than this many steps from a write stall.

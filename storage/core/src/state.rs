@@ -2,11 +2,13 @@
 //! test suite covers both.
 
 mod mem;
+mod scale;
 pub mod suite;
 
 use bytes::Bytes;
 
 pub use mem::MemState;
+pub use scale::BufferScale;
 
 /// The column families.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

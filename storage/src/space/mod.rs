@@ -8,6 +8,8 @@ use std::path::{Path, PathBuf};
 use std::sync::mpsc::{RecvTimeoutError, Sender, channel};
 use std::thread::JoinHandle;
 
+use throng_storage_core::state::BufferScale;
+
 use crate::limits::{SPACE_POLL, SPACE_RESERVE_MAX, SPACE_RESERVE_MIN};
 use crate::space::reserve::Reserve;
 
@@ -53,17 +55,23 @@ pub struct SpaceWatch {
 
 impl SpaceWatch {
     /// Starts checking the file system of `dir` a few times per second. `report` is called with true when space
-    /// becomes low, and with false when it has recovered. If it is low already, the first call precedes the return.
+    /// becomes low, and with false when it has recovered. If it is low already, the first call precedes the return. A
+    /// larger `scale` leaves more rows in memory, so it needs more free space.
     ///
     /// # Errors
     /// If the thread cannot be started or the file system cannot be queried.
-    pub fn start(dir: PathBuf, mut report: impl FnMut(bool) + Send + 'static) -> io::Result<Self> {
+    pub fn start(
+        dir: PathBuf,
+        scale: BufferScale,
+        mut report: impl FnMut(bool) + Send + 'static,
+    ) -> io::Result<Self> {
         let mut was_low = false;
+        let extra = scale.extra(SPACE_RESERVE_MAX);
         let mut check = move |space: Space| {
-            let is_low = space.is_low(was_low);
+            let is_low = Space { free: space.free.saturating_sub(extra), ..space }.is_low(was_low);
             if is_low != was_low {
                 was_low = is_low;
-                tracing::warn!(free = space.free, reserve = space.reserve(), is_low, "disk space");
+                tracing::warn!(free = space.free, reserve = space.reserve() + extra, is_low, "disk space");
                 report(is_low);
             }
             is_low
@@ -119,8 +127,8 @@ mod tests {
     #[test]
     fn a_watch_starts_and_stops() {
         let dir = tempfile::tempdir().expect("a directory");
-        let watch = SpaceWatch::start(dir.path().to_owned(), |_| {}).expect("a thread");
+        let watch = SpaceWatch::start(dir.path().to_owned(), BufferScale::MAX, |_| {}).expect("a thread");
         drop(watch);
-        assert!(SpaceWatch::start(dir.path().join("nowhere"), |_| {}).is_err());
+        assert!(SpaceWatch::start(dir.path().join("nowhere"), BufferScale::MAX, |_| {}).is_err());
     }
 }

@@ -8,18 +8,20 @@ use rocksdb::{
     BlockBasedIndexType, BlockBasedOptions, Cache, DBCompressionType, InfoLogger, LogLevel, LruCacheOptions,
     Options, SliceTransform,
 };
-use throng_storage_core::state::{StateError, Table};
+use throng_storage_core::state::{BufferScale, StateError, Table};
 
 use super::failed;
 use crate::limits::{
     BACKGROUND_JOBS, BLOCK_CACHE_BYTES, BLOCK_CACHE_SHARD_BYTES, COMPACT_AFTER, COMPACT_FILES, LEVEL_BYTES,
-    SLOWDOWN_FILES, STOP_FILES, WRITE_BUFFER_BYTES, WRITE_BUFFERS_BYTES,
+    SLOWDOWN_BYTES, SLOWDOWN_FILES, STOP_BYTES, STOP_FILES, WRITE_BUFFER_BYTES, WRITE_BUFFERS_BYTES,
 };
 
 /// The RocksDB settings that an operator may change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StateConfig {
-    /// The size of one table's memtable, in bytes.
+    /// The factor on the write buffers and the first level. See [`crate::OpenOptions::scale_up`].
+    pub scale: BufferScale,
+    /// The size of one table's memtable before it is scaled, in bytes.
     pub write_buffer_bytes: usize,
     /// The size of the cache for data, index and filter blocks, in bytes.
     pub block_cache_bytes: usize,
@@ -38,6 +40,7 @@ pub struct StateConfig {
 impl Default for StateConfig {
     fn default() -> Self {
         Self {
+            scale: BufferScale::default(),
             write_buffer_bytes: WRITE_BUFFER_BYTES,
             block_cache_bytes: BLOCK_CACHE_BYTES,
             level0_slowdown_files: SLOWDOWN_FILES,
@@ -72,7 +75,7 @@ pub(super) fn database(create: bool, config: &StateConfig) -> Result<Options, St
     // Each shard of the cache of open files has its own limit. With the default of 64 shards that can be 8 files, and some
     // shards would close files long before the total is reached.
     options.set_table_cache_num_shard_bits(2);
-    options.set_db_write_buffer_size(WRITE_BUFFERS_BYTES);
+    options.set_db_write_buffer_size(config.scale.times(WRITE_BUFFERS_BYTES));
     options.set_max_background_jobs(BACKGROUND_JOBS);
     // Write large files back gradually, so that an fdatasync of the log never has to wait for a whole one.
     options.set_bytes_per_sync(1 << 20);
@@ -109,16 +112,18 @@ pub(super) fn block_cache(config: &StateConfig) -> Cache {
 /// The options of one table.
 pub(super) fn table(table: Table, cache: &Cache, config: &StateConfig) -> Options {
     let mut options = Options::default();
-    options.set_write_buffer_size(config.write_buffer_bytes);
+    options.set_write_buffer_size(config.scale.times(config.write_buffer_bytes));
     options.set_level_zero_slowdown_writes_trigger(config.level0_slowdown_files as i32);
     options.set_level_zero_stop_writes_trigger(config.level0_stop_files as i32);
+    options.set_soft_pending_compaction_bytes_limit(config.scale.times(SLOWDOWN_BYTES));
+    options.set_hard_pending_compaction_bytes_limit(config.scale.times(STOP_BYTES));
     options.set_max_write_buffer_number(3);
-    // Files grow with the levels, to 512 MiB in a table of terabytes.
-    options.set_target_file_size_base(32 << 20);
+    // Files grow with the levels, to 512 MiB in a table of terabytes. A scaled tree has about one level less.
+    options.set_target_file_size_base((32 << 20) * u64::from(config.scale.get().min(2)));
     options.set_target_file_size_multiplier(2);
     let compact_files = COMPACT_FILES.min(config.level0_slowdown_files);
     options.set_level_zero_file_num_compaction_trigger(compact_files as i32);
-    options.set_max_bytes_for_level_base(LEVEL_BYTES);
+    options.set_max_bytes_for_level_base(LEVEL_BYTES * u64::from(config.scale.get()));
     // With leveled compaction, this "time to live" deletes no current rows. RocksDB checks it while it is idle, too.
     options.set_ttl(config.compact_after.as_secs().max(1));
     // With a compaction filter, such as the one for pacing, the default is to rewrite the last level every 30 days.

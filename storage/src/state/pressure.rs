@@ -4,7 +4,7 @@
 use std::sync::atomic::Ordering;
 
 use rocksdb::properties;
-use throng_storage_core::state::{StateError, TABLES};
+use throng_storage_core::state::{BufferScale, StateError, TABLES};
 
 use super::pacing::paced_bytes_max;
 use super::{RocksState, failed};
@@ -31,10 +31,10 @@ impl Pressure {
         self.flushes_left() == 0
     }
 
-    fn is_behind(&self) -> bool {
+    fn is_behind(&self, scale: BufferScale) -> bool {
         self.is_slow()
             || self.level0_files >= u64::from(URGENT_FILES)
-            || self.pending_compaction_bytes >= URGENT_BYTES
+            || self.pending_compaction_bytes >= URGENT_BYTES * u64::from(scale.get())
     }
 
     /// How many more flushes delay no writer, even if no merge ends meanwhile.
@@ -74,7 +74,8 @@ impl RocksState {
     /// Like [`RocksState::pressure`], and lets merges run without pauses for as long as they are behind.
     pub(crate) fn pace_merges(&self) -> Result<Pressure, StateError> {
         let pressure = self.pressure()?;
-        let is_behind = pressure.is_behind() || self.file_bytes()? > paced_bytes_max(&self.inner.config);
+        let is_behind =
+            pressure.is_behind(self.scale()) || self.file_bytes()? > paced_bytes_max(&self.inner.config);
         self.inner.urgency.is_behind.store(is_behind, Ordering::Relaxed);
         Ok(pressure)
     }

@@ -75,7 +75,11 @@ impl RocksState {
         Ok(())
     }
 
-    fn merge_newest(&self, table: Table, stop: &dyn Fn() -> bool) -> Result<(), StateError> {
+    /// Merges the table's level 0 now. Waits like [`RocksState::reclaim`].
+    ///
+    /// # Errors
+    /// [`StateError`] if RocksDB rejects the setting.
+    pub fn merge_newest(&self, table: Table, stop: &dyn Fn() -> bool) -> Result<(), StateError> {
         self.merge_at(table, 1)?;
         self.inner.urgency.is_awaited.store(true, Ordering::Relaxed);
         let begin = Instant::now();

@@ -6,11 +6,14 @@ use bytes::Bytes;
 use crossbeam_channel::unbounded;
 use tempfile::{TempDir, tempdir};
 use throng_base::Rng;
-use throng_storage::{FlushPolicy, Flusher, Opened, Report, RocksState, SubmitError};
+use throng_storage::{FlushPolicy, Flusher, OpenOptions, Opened, Report, RocksState, SubmitError};
 use throng_storage_core::state::suite::{self, Bench};
-use throng_storage_core::state::{Change, MemState, Miss, StateRead, StateWrite, TABLES, Table, WriteBatch};
+use throng_storage_core::state::{
+    BufferScale, Change, MemState, Miss, StateRead, StateWrite, TABLES, Table, WriteBatch,
+};
+use throng_wire::ids::NodeId;
 
-use crate::kit::{PATIENCE, copy_dir, next_durable, open};
+use crate::kit::{PATIENCE, copy_dir, next_durable, open, options};
 
 /// Simulates a crash by closing without a flush. The memtables are lost, as in a crash of the process.
 #[derive(Default)]
@@ -114,6 +117,43 @@ fn opening_and_closing_with_active_readers_does_not_crash() {
         reading.join().expect("the reader ends before the database is closed");
     }
     assert_eq!(open(dir.path()).state.scan(Table::Objects, b"", &[0xff; 4], 100).expect("scan").len(), 10);
+}
+
+#[test]
+fn flushes_grow_with_the_state_up_to_its_scale() {
+    // The batches in a flush, in a state of about this many bytes.
+    let flushed = |scale, state_bytes| {
+        let dir = tempdir().expect("a temporary directory");
+        let mut options = options();
+        options.state.scale = BufferScale::new(scale);
+        let state = throng_storage::open(dir.path(), &options).expect("opens").state;
+        state.write_batch(&batch(0, state_bytes)).expect("written");
+        state.flush_all().expect("flushed");
+        let (sender, reports) = unbounded();
+        let policy = FlushPolicy { bytes: 10_000, delay: PATIENCE * 2 };
+        let flusher = Flusher::start(state, policy, move |report| sender.send(report).expect("listening"));
+        let flusher = flusher.expect("a thread can be started");
+        for token in 1..=50u8 {
+            flusher.submit(token, batch(token, 1000), false).expect("the flusher runs");
+        }
+        next_durable(&reports)
+    };
+    assert_eq!([1_000, 200_000, 1_000_000].map(|bytes| flushed(3, bytes)), [10, 20, 30]);
+    assert_eq!(flushed(1, 1_000_000), 10);
+}
+
+#[test]
+fn a_small_or_slow_disk_limits_the_scale_and_the_log_follows_it() {
+    let scaled = |wanted, free_gib: u64, megabytes_per_second: Option<u64>| {
+        let mut options = OpenOptions::new([1; 16], NodeId(1), 1);
+        options.state.background_bytes_per_second = megabytes_per_second.map(|rate| rate * 1_000_000);
+        options.scale_up(BufferScale::new(wanted), free_gib << 30);
+        (options.state.scale.get(), options.log.budget_bytes >> 20)
+    };
+    assert_eq!(scaled(16, 1_000, None), (16, 4_864));
+    assert_eq!(scaled(1, 1_000, None), (1, 1_024));
+    assert_eq!(scaled(16, 30, None), (1, 1_024));
+    assert_eq!(scaled(16, 1_000, Some(40)), (3, 1_536));
 }
 
 #[test]

@@ -19,10 +19,11 @@ use throng_router_core::{Fatal, Pressure, Recovered, RouterConfig, history};
 use throng_runtime::tls::PeerTls;
 use throng_runtime::{Clock, Founding, PeerAddress, raise_nofile_limit, unix_millis};
 use throng_storage::{
-    FORMAT_VERSION, Format, LogReader, OpenError, OpenOptions, Opened, RocksState, SpaceWatch,
+    FORMAT_VERSION, Format, LogReader, OpenError, OpenOptions, Opened, RocksState, Space, SpaceWatch,
     needs_conversion, read_format,
 };
 use throng_storage_core::groups::{GroupsConfig, RaftGroups};
+use throng_storage_core::state::BufferScale;
 use throng_wire::NodeId;
 
 use super::access;
@@ -141,7 +142,7 @@ impl RouterRole {
             scrubber: Arc::new(Scrubber::new(&config.data_dir, config.scrub)),
         };
         let scrubs = Schedule::start(maintenance.clone())?;
-        let space = watch_space(config, handle.clone(), search.clone())?;
+        let space = watch_space(config, opened.state.scale(), handle.clone(), search.clone())?;
         // Host names in the settings outlast the addresses in the registry.
         let peers = enrolled.into_iter().flat_map(|it| it.peers).chain(links::other_nodes(config)).collect();
         let own = config.clone();
@@ -261,13 +262,20 @@ fn set_aside(dir: &Path) -> Result<(), Failure> {
     Ok(())
 }
 
+/// Returns the free space for a directory that may not exist yet, or 0 if it is unknown.
+fn free_bytes(dir: &Path) -> u64 {
+    let dir = Path::new(".").join(dir);
+    dir.ancestors().find_map(|dir| Space::of(dir).ok()).map_or(0, |space| space.free)
+}
+
 /// Reports a full disk to the loops and to the search index.
 fn watch_space(
     config: &Config,
+    scale: BufferScale,
     router: RouterHandle,
     search: Option<throng_search::Port>,
 ) -> Result<SpaceWatch, Failure> {
-    SpaceWatch::start(config.data_dir.clone(), move |is_high| {
+    SpaceWatch::start(config.data_dir.clone(), scale, move |is_high| {
         search.iter().for_each(|search| search.set_paused(is_high));
         router.all().iter().for_each(|router| router.send(RouterInput::Pressure(Pressure::Disk, is_high)));
     })
@@ -408,6 +416,7 @@ fn open_options(
     options.state.merge_cpu_percent = config.merge_cpu_percent;
     options.state.block_cache_bytes = config.caches.blocks;
     options.state.compact_after = config.purge_every;
+    options.scale_up(config.caches.buffer_scale, free_bytes(&config.data_dir));
     options.log.driver = config.log_driver;
     if config.has_small_segments {
         options.log.segment_bytes = SMALL_SEGMENT_BYTES;
@@ -534,7 +543,11 @@ impl Plan {
             let log = Box::new(reader.clone());
             let store = RaftGroups::new(store_config.clone(), seed, clock.now(), own, log)
                 .map_err(|e| Failure::runtime("cannot recover the state", e))?;
-            let config = RouterConfig { layout: found.layout, ..self.router_config(&opened.format, id)? };
+            let config = RouterConfig {
+                layout: found.layout,
+                buffer_scale: state.scale(),
+                ..self.router_config(&opened.format, id)?
+            };
             RecoveredRouter::new(config, seed, clock.now(), store, state.clone(), found)
                 .map_err(|e| Failure::runtime("cannot recover the state", e))
         };

@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use throng_base::planted::{Bug, is_planted};
-use throng_storage_core::state::{StateRead, Table, WriteBatch};
+use throng_storage_core::state::{BufferScale, StateRead, Table, WriteBatch};
 use throng_wire::ids::{Seq, ShardId};
 
 use super::Machines;
@@ -29,6 +29,8 @@ pub(super) struct WriteBehind {
     cut: u64,
     /// Batches cut and not yet flushed, oldest first.
     pending: VecDeque<UnderWay>,
+    pending_bytes: usize,
+    scale: BufferScale,
     flushed: u64,
     /// The newest batch that reads of the state store see. Invariant: at least `flushed`.
     written: u64,
@@ -68,6 +70,13 @@ impl WriteBehind {
 }
 
 impl<S: StateRead> Machines<S> {
+    /// Allows as many more unflushed batches as the state store collects with this scale.
+    #[must_use]
+    pub(crate) fn scaled(mut self, scale: BufferScale) -> Self {
+        self.flush.scale = scale;
+        self
+    }
+
     /// Whether something changed since the last cut.
     pub fn is_dirty(&self) -> bool {
         self.flush.is_dirty
@@ -75,12 +84,12 @@ impl<S: StateRead> Machines<S> {
 
     /// Whether another batch may be cut. If not, the state store is not keeping up and changes collect in memory.
     pub fn may_cut(&self) -> bool {
-        self.flush.pending.len() < FLUSHES_PENDING_MAX
+        self.flush.pending.len() < self.flush.scale.times(FLUSHES_PENDING_MAX)
     }
 
     /// Whether batches are running out.
     pub(crate) fn needs_flush_soon(&self) -> bool {
-        self.flush.pending.len() >= FLUSHES_URGENT
+        self.flush.pending.len() >= self.flush.scale.times(FLUSHES_URGENT)
     }
 
     /// The newest batch that is cut and not yet flushed, or with `next` the one that will be cut next; zero if there is
@@ -100,7 +109,7 @@ impl<S: StateRead> Machines<S> {
 
     /// Estimated bytes that are applied and not yet flushed.
     pub fn unflushed_bytes(&self) -> usize {
-        self.flush.open_bytes() + self.flush.pending.iter().map(|batch| batch.bytes).sum::<usize>()
+        self.flush.open_bytes() + self.flush.pending_bytes
     }
 
     /// Cuts a batch with the rows of all changed objects and the applied index of every changed shard.
@@ -117,6 +126,7 @@ impl<S: StateRead> Machines<S> {
         let applied = dirty.map(|(shard, number)| (ShardId(number), shard.applied.index)).collect();
         let bytes = flush.open_bytes();
         let mark = self.recent.mark();
+        flush.pending_bytes += bytes;
         flush.pending.push_back(UnderWay { number, bytes, mark, applied });
         let mut batch = core::mem::take(&mut flush.events);
         flush.rows = 0;
@@ -167,6 +177,7 @@ impl<S: StateRead> Machines<S> {
         let mut applied = Vec::new();
         while let Some(mut batch) = self.flush.pending.pop_front_if(|batch| batch.number <= token.0) {
             self.flush.flushed = batch.number;
+            self.flush.pending_bytes -= batch.bytes;
             self.recent.flushed(batch.mark);
             applied.append(&mut batch.applied);
         }

@@ -28,7 +28,7 @@ use crate::entry::{
     HISTORY_VERSION, HideReads, LogOut, MarkThread, Moderate, Push, Quiet, RETENTION_VERSION, Read, Redeem,
     Retain, SetListed, SetPhoto, Upload, VERSION, knows_content,
 };
-use crate::limits::{BUSY_RETRY_MS, UNAVAILABLE_RETRY_MS, UNFLUSHED_BYTES_MAX, UNHURRIED_MARKS_MAX};
+use crate::limits::{BUSY_RETRY_MS, UNAVAILABLE_RETRY_MS, UNHURRIED_MARKS_MAX};
 use crate::machines::Effects;
 use crate::user::possible_mark;
 
@@ -386,7 +386,7 @@ impl<S: StateRead> Router<S> {
             encode(entry);
             bytes = entry.bytes() - before;
         });
-        let unflushed_max = self.config.share_of(UNFLUSHED_BYTES_MAX);
+        let unflushed_max = self.config.unflushed_bytes_max();
         self.admission.count(self.now, bytes, self.machines.unflushed_bytes(), unflushed_max);
     }
 
@@ -395,7 +395,7 @@ impl<S: StateRead> Router<S> {
         !self.pressures.is_empty()
             || !self.admission.admits(self.now)
             || !self.queue(shard).has_room()
-            || self.machines.unflushed_bytes() > self.config.share_of(UNFLUSHED_BYTES_MAX)
+            || self.machines.unflushed_bytes() > self.config.unflushed_bytes_max()
     }
 
     /// [`Bug::SequenceBeforeCommit`]: answers with the number that the leader expects the publish to get.

@@ -2,6 +2,7 @@
 
 use core::time::Duration;
 
+use throng_storage_core::state::BufferScale;
 use throng_wire::ids::{Epoch, NodeId, ShardId};
 use throng_wire::limits::BODY_MAX_DEFAULT;
 
@@ -10,7 +11,7 @@ use crate::entry::GroupLimits;
 use crate::layout::Layout;
 use crate::limits::{
     COMMIT_DELAY, FLUSH_AGE_MS, OUTBOX_LINGER_MS, OUTBOX_PAUSE_MS, OUTBOX_RESEND_MS, PRESENCE_GRACE,
-    RETENTION_PAUSE_MS,
+    RETENTION_PAUSE_MS, UNFLUSHED_BYTES_MAX,
 };
 use crate::loops::{LoopId, Loops};
 use crate::machines::{MemoryLimits, Retention};
@@ -35,6 +36,8 @@ pub struct RouterConfig {
     pub body_max: usize,
     /// How much the machines of all loops keep in memory.
     pub memory: MemoryLimits,
+    /// The state store's scale.
+    pub buffer_scale: BufferScale,
     /// The longest tick of the gateways.
     pub commit_delay: Duration,
     /// Maximum age of a change before a flush batch is cut, unless the loop is [busy](crate::limits::BUSY_FLUSH_AGES).
@@ -81,6 +84,7 @@ impl RouterConfig {
             epoch,
             body_max: BODY_MAX_DEFAULT,
             memory: MemoryLimits::default(),
+            buffer_scale: BufferScale::default(),
             commit_delay: COMMIT_DELAY,
             flush_age: Duration::from_millis(FLUSH_AGE_MS),
             outbox_linger: Duration::from_millis(OUTBOX_LINGER_MS),
@@ -105,6 +109,10 @@ impl RouterConfig {
 
     pub(super) fn owns(&self, shard: ShardId) -> bool {
         self.loops().of_shard(shard) == self.own_loop
+    }
+
+    pub(super) fn unflushed_bytes_max(&self) -> usize {
+        self.share_of(self.buffer_scale.times(UNFLUSHED_BYTES_MAX))
     }
 
     /// This loop's part of a limit of the node; at least 1.

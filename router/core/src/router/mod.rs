@@ -746,7 +746,7 @@ impl<S: StateRead> Router<S> {
         let (token, mut batch) = self.machines.cut();
         let is_urgent = self.is_flush_wanted
             || self.machines.needs_flush_soon()
-            || self.machines.unflushed_bytes() >= self.config.share_of(limits::UNFLUSHED_BYTES_MAX) / 4;
+            || self.machines.unflushed_bytes() >= self.config.unflushed_bytes_max() / 4;
         if is_planted(Bug::AppliedIndexSplit) {
             let batch =
                 batch.extract_if(.., |change| matches!(change, Change::Put(Table::Meta, ..))).collect();
@@ -774,7 +774,8 @@ fn own_machines<S: StateRead>(
         event_bytes: config.share_of(event_bytes),
         object_bytes: config.share_of(object_bytes),
     };
-    Machines::load(state, &(0..config.shards).map(own).collect::<Vec<_>>(), seed, memory)
+    let replicas: Vec<u32> = (0..config.shards).map(own).collect();
+    Ok(Machines::load(state, &replicas, seed, memory)?.scaled(config.buffer_scale))
 }
 
 /// Drops the stored copies that `replicas` does not name, and records the members of the groups in the others.

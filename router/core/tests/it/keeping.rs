@@ -7,6 +7,7 @@ use throng_router_core::limits::{FLUSHES_PENDING_MAX, FLUSHES_URGENT};
 use throng_router_core::machines::verify::Check;
 use throng_router_core::machines::{Retention, RetentionRule};
 use throng_router_core::{Checkpoint, Operation, RouterConfig};
+use throng_storage_core::state::BufferScale;
 use throng_wire::code::Code;
 use throng_wire::frame::ResetChannel;
 use throng_wire::ids::*;
@@ -307,15 +308,22 @@ fn a_checkpoint_that_is_passed_or_not_reached_reports_the_applied_index() {
 
 #[test]
 fn a_router_asks_for_a_flush_before_it_runs_out_of_batches_and_serves_on_without_one() {
-    let mut world = World::with_config(1, 1, |config| config.flush_age = Duration::from_millis(20));
-    world.group(channel(1), &[1, 2]);
-    world.node(1).unreported_flushes = Some(Vec::new());
-    for id in 1..=2 * FLUSHES_PENDING_MAX as u64 {
-        assert_eq!(world.publish(channel(1), user(1), id, "x"), Ok(id + 2));
-        world.pass_ms(30);
+    fn scaled<const SCALE: u64>(config: &mut RouterConfig) {
+        config.flush_age = Duration::from_millis(20);
+        config.buffer_scale = BufferScale::new(SCALE);
     }
-    let urgent = (1..=FLUSHES_PENDING_MAX).map(|pending| pending >= FLUSHES_URGENT).collect();
-    assert_eq!(world.node(1).unreported_flushes, Some(urgent));
+    let worlds = [(1, World::with_config(1, 1, scaled::<1>)), (3, World::with_config(1, 1, scaled::<3>))];
+    for (scale, mut world) in worlds {
+        world.group(channel(1), &[1, 2]);
+        world.node(1).unreported_flushes = Some(Vec::new());
+        let pending_max = scale * FLUSHES_PENDING_MAX;
+        for id in 1..=2 * pending_max as u64 {
+            assert_eq!(world.publish(channel(1), user(1), id, "x"), Ok(id + 2));
+            world.pass_ms(30);
+        }
+        let urgent = (1..=pending_max).map(|pending| pending >= scale * FLUSHES_URGENT).collect();
+        assert_eq!(world.node(1).unreported_flushes, Some(urgent));
+    }
 }
 
 #[test]
