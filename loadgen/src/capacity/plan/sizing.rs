@@ -36,8 +36,14 @@ const QUERY_SECONDS: f64 = 10e-3;
 /// About one query for each user and day. This is an assumption.
 const QUERIES_PER_MESSAGE: f64 = 0.01;
 
-/// The write buffers of a node when they are full.
+/// The write buffers of a small node when they are full.
 const WRITE_BUFFERS_BYTES: f64 = (144 << 20) as f64;
+
+/// They and the first level grow by a step for this much memory and cache, if the loops' rate of writes allows (decision 0029).
+const SCALE_STEP_BYTES: f64 = 4e9;
+const SCALE_STEP_CACHE_BYTES: f64 = (768 << 20) as f64;
+const SCALE_STEPS_PER_LOOP: f64 = 3.57;
+const SCALE_MAX: f64 = 16.0;
 
 /// The speed of a snapshot or a backup. This is an assumption.
 const COPY_BYTES_PER_SECOND: f64 = 100e6;
@@ -115,6 +121,16 @@ impl Inputs {
     /// Cores that a measured node kept busy while its costs were measured.
     fn cores_in_use(&self) -> f64 {
         self.measured_rate * self.costs.cpu_seconds_per_message / self.cluster.nodes as f64
+    }
+
+    fn buffer_scale(&self) -> f64 {
+        let by_memory = (self.memory_bytes / SCALE_STEP_BYTES).min(self.cache_bytes / SCALE_STEP_CACHE_BYTES);
+        by_memory.min(self.loops * SCALE_STEPS_PER_LOOP).floor().clamp(1.0, SCALE_MAX)
+    }
+
+    /// How often merges write each flushed byte in a state of this size.
+    fn rewrites(&self, state_bytes: f64) -> f64 {
+        REWRITES_PER_LEVEL * (1.0 + (state_bytes / FIRST_LEVEL_BYTES / self.buffer_scale()).max(1.0).log10())
     }
 
     /// Measured nodes with more than two cores had several loops already.
@@ -252,8 +268,9 @@ impl Plan {
         let formula = "{} µs measured × {} for the mix × {} for nodes × {} for replicas × {} for loops";
         self.charge("a message", formula, &[measured_us, mix, spread, copies, inputs.loops_cost()]);
 
-        let measured = rewrites(inputs.costs.state_bytes_per_node.unwrap_or(0.0));
-        let more = (rewrites(self.history_bytes / nodes) - measured).max(0.0);
+        // A measured node with a smaller scale has merged more than this, so the error is on the safe side.
+        let measured = inputs.rewrites(inputs.costs.state_bytes_per_node.unwrap_or(0.0));
+        let more = (inputs.rewrites(self.history_bytes / nodes) - measured).max(0.0);
         let formula = "{} replicas × {} B flushed × {} more rewrites than measured × {} µs";
         self.charge(
             "its merges",
@@ -333,8 +350,9 @@ impl Plan {
         self.note("session memory", bytes(self.session_bytes), formula, &numbers);
 
         // The measured memory contains caches already.
-        self.base_bytes = memory_bytes_per_node.max(inputs.cache_bytes + WRITE_BUFFERS_BYTES);
-        let numbers = [memory_bytes_per_node, inputs.cache_bytes, WRITE_BUFFERS_BYTES].map(bytes);
+        let buffers = WRITE_BUFFERS_BYTES * inputs.buffer_scale();
+        self.base_bytes = memory_bytes_per_node.max(inputs.cache_bytes + buffers);
+        let numbers = [memory_bytes_per_node, inputs.cache_bytes, buffers].map(bytes);
         self.note(
             "base memory",
             bytes(self.base_bytes),
@@ -402,8 +420,8 @@ impl Plan {
         let peak = self.peak_rate;
         let size = inputs.work.flushed_bytes();
         let state = self.history_bytes / self.nodes;
-        let written = peak * replicas * size * (2.0 + rewrites(state)) / self.nodes;
-        let numbers = [peak, replicas, size, rewrites(state), self.nodes].map(number);
+        let written = peak * replicas * size * (2.0 + inputs.rewrites(state)) / self.nodes;
+        let numbers = [peak, replicas, size, inputs.rewrites(state), self.nodes].map(number);
         let formula = "{}/s × {} replicas × {} B × (2 for log and flush + {} for merges) / {} nodes";
         self.note("disk writes", prefixed(written, "B/s"), formula, &numbers);
         let formula = "{} per node × 2 / 7 days, at most";
@@ -453,11 +471,6 @@ impl Plan {
         let formula = "max({} groups × {} for growth, {}), rounded up to a power of two";
         self.note("shards", number(self.shards), formula, &[groups, growth, SHARDS_MIN].map(number));
     }
-}
-
-/// How often merges write each flushed byte in a state of this size.
-fn rewrites(state_bytes: f64) -> f64 {
-    REWRITES_PER_LEVEL * (1.0 + (state_bytes / FIRST_LEVEL_BYTES).max(1.0).log10())
 }
 
 pub(super) fn cores(count: f64) -> String {

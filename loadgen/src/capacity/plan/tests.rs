@@ -110,6 +110,22 @@ fn search_deeper_merges_and_requests_to_s3_count() {
 }
 
 #[test]
+fn large_nodes_merge_less_and_have_larger_write_buffers() {
+    let values = |memory_bytes: f64| {
+        let mut inputs =
+            Inputs { memory_bytes, cache_bytes: memory_bytes / 4.0, loops: 4.0, ..inputs(Size::Users(1e5)) };
+        inputs.work.members = 3.0;
+        inputs.measured_work = inputs.work;
+        inputs.costs.state_bytes_per_node = Some(1e6);
+        let plan = Plan::of(&inputs).expect("possible");
+        let value = |name| plan.lines.iter().find(|line| line.name == name).expect("shown").value.clone();
+        ["its merges", "base memory"].map(value)
+    };
+    // 172.8 GB are 2.81 levels below 256 MiB, and one level less below ten times as much.
+    assert_eq!([values(4e9), values(40e9)], [["400 µs", "1.15 GB"], ["258 µs", "11.5 GB"]]);
+}
+
+#[test]
 fn messages_per_day_lead_to_the_same_plan_as_their_users() {
     let plan = Plan::of(&inputs(Size::MessagesPerDay(864e6))).expect("possible");
     assert_eq!((plan.sessions, plan.nodes), (1e6, 9.0));
