@@ -23,7 +23,7 @@ use throng_wire::ids::{ClientMsgId, DeviceId, NodeId, ServerTs, ShardId, Tenant,
 use throng_wire::{Attempt, AttributesRef, EventKind};
 
 use crate::Result;
-use crate::history::{self, BODY_BYTES, History, LENGTH_STEP, MEMBERS};
+use crate::history::{self, History, LENGTH_STEP, MEMBERS};
 use crate::writer::Writer;
 
 /// The messages that each pass adds to every channel, in thousandths of its length.
@@ -39,13 +39,18 @@ const MEMTABLE_BYTES: usize = 44 << 20;
 const COMPACTION_MAX: Duration = Duration::from_secs(600);
 const COMPACTION_POLL: Duration = Duration::from_millis(20);
 
+/// The options of a filled directory.
+pub(crate) fn options() -> OpenOptions {
+    OpenOptions::new([1; 16], NodeId(1), SHARDS)
+}
+
 /// Fills `dir`, which must not be a data directory yet, and describes the result.
-pub(crate) fn run(dir: &Path, history: History) -> Result<Value> {
+pub(crate) fn run(dir: &Path, history: History, body_bytes: usize) -> Result<Value> {
     if throng_storage::read_format(dir)?.is_some() {
         return Err(format!("{} is a data directory already", dir.display()).into());
     }
     let began = Instant::now();
-    let mut options = OpenOptions::new([1; 16], NodeId(1), SHARDS);
+    let mut options = options();
     options.state.write_buffer_bytes = MEMTABLE_BYTES;
     let state = throng_storage::open(dir, &options)?.state;
     let mut channels: Vec<u64> = (0..history.channels).collect();
@@ -56,21 +61,28 @@ pub(crate) fn run(dir: &Path, history: History) -> Result<Value> {
     let scale = history.length / LENGTH_STEP;
     for messages in PASSES.map(|pass| pass.start * scale..pass.end * scale) {
         let writer = Writer::start(state.clone());
-        let applied = Pass::new(state.clone(), messages).and_then(|pass| pass.run(&channels, &writer));
+        // A pass never returns to a channel, so nothing needs to stay in memory.
+        let memory = MemoryLimits { event_bytes: 0, object_bytes: 0 };
+        let applied = Author::new(state.clone(), memory, body_bytes).and_then(|mut author| {
+            for &channel in &channels {
+                author.send(channel, messages.clone(), &writer)?;
+            }
+            author.finish(&writer)
+        });
         writer.finish().and(applied)?;
         await_compactions(&state)?;
     }
     Ok(json!({
         "messages": history.channels * history.length,
         "channels": history.channels,
-        "body_bytes": BODY_BYTES,
+        "body_bytes": body_bytes,
         "state_bytes": state.file_bytes()?,
         "event_files_by_level": state.files_by_level(Table::Events)?,
         "fill_seconds": began.elapsed().as_secs(),
     }))
 }
 
-fn await_compactions(state: &RocksState) -> Result<()> {
+pub(crate) fn await_compactions(state: &RocksState) -> Result<()> {
     let began = Instant::now();
     while state.is_compacting()? {
         if began.elapsed() > COMPACTION_MAX {
@@ -81,33 +93,34 @@ fn await_compactions(state: &RocksState) -> Result<()> {
     Ok(())
 }
 
-/// Adds the same range of messages to every channel.
-struct Pass {
+/// Adds messages to channels.
+pub(crate) struct Author {
     machines: Machines<RocksState>,
-    messages: Range<u64>,
     members: [UserId; 2],
+    body: Vec<u8>,
     outcomes: Vec<Outcome>,
 }
 
-impl Pass {
-    fn new(state: RocksState, messages: Range<u64>) -> Result<Self> {
-        // A pass never returns to a channel, so nothing needs to stay in memory.
-        let memory = MemoryLimits { event_bytes: 0, object_bytes: 0 };
+impl Author {
+    pub(crate) fn new(state: RocksState, memory: MemoryLimits, body_bytes: usize) -> Result<Self> {
         let machines = Machines::load(state, &first_replicas(SHARDS), 1, memory)?;
-        Ok(Self { machines, messages, members: MEMBERS.map(history::user_id), outcomes: Vec::new() })
+        let members = MEMBERS.map(history::user_id);
+        Ok(Self { machines, members, body: vec![0; body_bytes], outcomes: Vec::new() })
     }
 
-    fn run(mut self, channels: &[u64], writer: &Writer) -> Result<()> {
-        for &channel in channels {
-            for first in self.messages.clone().step_by(LENGTH_STEP as usize) {
-                self.apply(channel, first..self.messages.end.min(first + LENGTH_STEP))?;
-            }
-            if self.machines.wants_flush()
-                && let Some(written) = writer.submit(self.machines.cut())?
-            {
-                self.machines.handle_flushed(written);
-            }
+    /// Returns whether that has completed a batch.
+    pub(crate) fn send(&mut self, channel: u64, messages: Range<u64>, writer: &Writer) -> Result<bool> {
+        for first in messages.clone().step_by(LENGTH_STEP as usize) {
+            self.apply(channel, first..messages.end.min(first + LENGTH_STEP))?;
         }
+        let is_complete = self.machines.wants_flush();
+        if is_complete && let Some(written) = writer.submit(self.machines.cut())? {
+            self.machines.handle_flushed(written);
+        }
+        Ok(is_complete)
+    }
+
+    pub(crate) fn finish(mut self, writer: &Writer) -> Result<()> {
         writer.submit(self.machines.cut()).map(drop)
     }
 
@@ -124,7 +137,7 @@ impl Pass {
         }
     }
 
-    fn entry(&self, channel: u64, messages: Range<u64>) -> EntryBuilder {
+    fn entry(&mut self, channel: u64, messages: Range<u64>) -> EntryBuilder {
         let id = history::channel_id(channel);
         let [reader, author] = self.members;
         let mut entry = EntryBuilder::new();
@@ -137,8 +150,8 @@ impl Pass {
         }
         for message in messages.clone() {
             let sent = ClientMsgId(message + 1);
-            let body = history::body(channel, message);
-            let content = (EventKind::MESSAGE, AttributesRef::NONE, &body[..]);
+            history::write_body(channel, message, &mut self.body);
+            let content = (EventKind::MESSAGE, AttributesRef::NONE, &self.body[..]);
             // Any salt but `Salt::NONE` gives the row its real size.
             entry.publish(id, sender, DeviceId(1), (sent, Attempt::first(sent)), Salt([1; 16]), content);
         }

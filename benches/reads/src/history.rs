@@ -36,7 +36,9 @@ impl History {
 
 /// The id of a channel. Ids are spread over the shards like random ones.
 pub(crate) fn channel_id(channel: u64) -> ChannelId {
-    ChannelId::group(random_bytes(channel))
+    let mut bytes = [0; 16];
+    randomize(channel, &mut bytes);
+    ChannelId::group(bytes)
 }
 
 pub(crate) fn user_id(name: &str) -> UserId {
@@ -50,14 +52,19 @@ pub(crate) fn seq_before(message: u64) -> Seq {
 
 /// The body of a message, which differs from all others.
 pub(crate) fn body(channel: u64, message: u64) -> [u8; BODY_BYTES] {
-    random_bytes(!(channel << 32 | message))
+    let mut bytes = [0; BODY_BYTES];
+    write_body(channel, message, &mut bytes);
+    bytes
 }
 
-fn random_bytes<const N: usize>(seed: u64) -> [u8; N] {
+/// Like [`body`], for any size.
+pub(crate) fn write_body(channel: u64, message: u64, bytes: &mut [u8]) {
+    randomize(!(channel << 32 | message), bytes);
+}
+
+fn randomize(seed: u64, bytes: &mut [u8]) {
     let mut random = Rng::new(seed);
-    let mut bytes = [0; N];
     for word in bytes.as_chunks_mut().0 {
         *word = random.next_u64().to_be_bytes();
     }
-    bytes
 }

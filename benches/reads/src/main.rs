@@ -1,4 +1,4 @@
-//! `throng-reads`: the parts of `./x bench reads` and `./x bench interfaces` that need the state store or the client. See
+//! `throng-reads`: the parts of `./x bench reads`, `merges` and `interfaces` that need the state store or the client. See
 //! docs/internals/benchmarks.md.
 
 mod chats;
@@ -6,6 +6,7 @@ mod files;
 mod fill;
 mod history;
 mod measure;
+mod merges;
 mod sdk;
 mod writer;
 
@@ -15,7 +16,7 @@ use std::process::ExitCode;
 use clap::Parser;
 use throng_runtime::{errln, outln};
 
-use crate::history::History;
+use crate::history::{BODY_BYTES, History};
 
 type Result<T> = std::result::Result<T, Box<dyn std::error::Error + Send + Sync>>;
 
@@ -30,6 +31,8 @@ enum Command {
     Fill { dir: PathBuf, messages: u64, channels: u64 },
     /// Read from running nodes in turns, and check every answer.
     Read(measure::Plan),
+    /// Create a data directory, add more messages, and measure the merges.
+    Merges(merges::Plan),
     /// Fill a running node with chats.
     Chats(chats::Plan),
     /// Connect with the SDK, and repeat an action.
@@ -39,9 +42,10 @@ enum Command {
 fn main() -> ExitCode {
     let report = match Command::parse() {
         Command::Fill { dir, messages, channels } => {
-            History::of(messages, channels).and_then(|history| fill::run(&dir, history))
+            History::of(messages, channels).and_then(|history| fill::run(&dir, history, BODY_BYTES))
         }
         Command::Read(plan) => block_on(measure::run(&plan)),
+        Command::Merges(plan) => merges::run(&plan),
         Command::Chats(plan) => block_on(chats::run(&plan)),
         Command::Sdk(plan) => block_on(sdk::run(&plan)),
     };
