@@ -75,7 +75,7 @@ pub(crate) struct Disk {
 }
 
 /// The state at a point in time.
-struct View {
+pub(crate) struct View {
     state: MemState,
     shard: ShardId,
     replica: u32,
@@ -84,6 +84,23 @@ struct View {
 
 /// Small, so that snapshots have many chunks.
 const VIEW_CHUNK_BYTES: usize = 1_000;
+
+impl View {
+    /// Also returns the shard's row.
+    pub(crate) fn open(state: MemState, shard: ShardId, replica: u32) -> (Self, AppliedRow) {
+        let row = applied(&state, shard, replica).expect("memory can be read");
+        (Self { state, shard, replica, cursor: Some(Cursor::start_of_group()) }, row)
+    }
+
+    /// Returns the next chunk, unless the last one was read.
+    pub(crate) fn read(&mut self) -> Option<(Vec<SnapshotRow>, Option<u64>)> {
+        let at = self.cursor.take()?;
+        let chunk = next_chunk(&self.state, self.shard, self.replica, &at, VIEW_CHUNK_BYTES)
+            .expect("memory can be read");
+        self.cursor = chunk.next;
+        Some((chunk.rows, chunk.digest))
+    }
+}
 
 impl Disk {
     pub(crate) fn new(log: LogDisk) -> Self {
@@ -115,19 +132,14 @@ impl Disk {
 
     /// Opens a view of the written state, and returns the shard's row in it.
     pub(crate) fn open_view(&mut self, view: ViewId, shard: ShardId, replica: u32) -> AppliedRow {
-        let state = self.state.0.borrow().clone();
-        let row = applied(&state, shard, replica).expect("memory can be read");
-        self.views.insert(view, View { state, shard, replica, cursor: Some(Cursor::start_of_group()) });
+        let (opened, row) = View::open(self.state.0.borrow().clone(), shard, replica);
+        self.views.insert(view, opened);
         row
     }
 
     /// Returns the next chunk of a view, if the view is open.
     pub(crate) fn read_view(&mut self, view: ViewId) -> Option<(Vec<SnapshotRow>, Option<u64>)> {
-        let View { state, shard, replica, cursor } = self.views.get_mut(&view)?;
-        let at = cursor.take()?;
-        let chunk = next_chunk(state, *shard, *replica, &at, VIEW_CHUNK_BYTES).expect("memory can be read");
-        *cursor = chunk.next;
-        Some((chunk.rows, chunk.digest))
+        self.views.get_mut(&view)?.read()
     }
 
     pub(crate) fn close_view(&mut self, view: ViewId) {

@@ -1,15 +1,58 @@
-//! Counts the work that a message causes in three healthy nodes, and fails if a count has changed by a tenth. That keeps the
+//! Counts the work that a message causes in healthy nodes, and fails if a count has changed by a tenth. That keeps the
 //! server cheap without a timed test.
 //!
 //! Unlike the world with faults, this one has the turns of real drivers: a loop takes all waiting inputs together, and then sends
 //! one packet on each link. All delays are fixed.
 
 mod cluster;
+mod gateways;
+mod links;
+mod node;
+mod routers;
+mod store;
 mod users;
 
 use core::time::Duration;
 
+use throng_wire::link::GatewayId;
+
 use cluster::Cluster;
+use gateways::GatewayAt;
+
+/// A cluster and its users.
+#[derive(Clone, Copy, Debug)]
+struct Shape {
+    nodes: usize,
+    /// The router loops of each node, and its gateway loops.
+    loops: usize,
+    groups: u32,
+    online: usize,
+    profile: Profile,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Profile {
+    Cold,
+    Direct,
+}
+
+impl Shape {
+    fn shards(self) -> u32 {
+        self.groups.max(64)
+    }
+
+    fn gateways(self) -> impl Iterator<Item = GatewayId> {
+        (0..(self.nodes * self.loops) as u64).map(GatewayId)
+    }
+
+    fn gateway_id(self, (node, own): GatewayAt) -> GatewayId {
+        GatewayId((node * self.loops + own) as u64)
+    }
+
+    fn gateway_at(self, id: GatewayId) -> GatewayAt {
+        (id.0 as usize / self.loops, id.0 as usize % self.loops)
+    }
+}
 
 /// The work of all nodes.
 #[derive(Clone, Copy, Default)]
@@ -29,14 +72,24 @@ struct Work {
 
 const NAMES: [&str; 6] = ["turns", "packets", "syncs", "reads", "writes", "µs until the ack"];
 
-/// Compares the counts per message at this rate with those that are recorded, in the order of [`NAMES`].
-fn check(per_second: u32, recorded: [f64; 6]) {
-    let mut cluster = Cluster::filled();
+const SMALL: Shape = Shape { nodes: 3, loops: 1, groups: 4, online: 300, profile: Profile::Cold };
+
+/// Returns the counts per message in the order of [`NAMES`], after a second to warm up.
+fn count(shape: Shape, per_second: u32, seconds: u64) -> [f64; 6] {
+    let mut cluster = Cluster::filled(shape);
     cluster.chat(per_second, Duration::from_secs(1));
-    let (messages, work) = cluster.chat(per_second, Duration::from_secs(4));
+    let (messages, work) = cluster.chat(per_second, Duration::from_secs(seconds));
     let Work { turns, packets, syncs, reads, writes, ack_micros } = work;
     let counts = [turns, packets, syncs, reads, writes, ack_micros].map(|sum| sum as f64 / messages as f64);
-    println!("at {per_second} messages a second: {counts:.2?}");
+    println!("{shape:?} at {per_second} messages a second: {counts:.2?}");
+    counts
+}
+
+fn check(per_second: u32, recorded: [f64; 6]) {
+    compare(count(SMALL, per_second, 4), recorded);
+}
+
+fn compare(counts: [f64; 6], recorded: [f64; 6]) {
     for ((name, count), recorded) in NAMES.into_iter().zip(counts).zip(recorded) {
         assert!(count < 1.1 * recorded, "{name} per message have grown from {recorded} to {count:.2}");
         assert!(count > 0.9 * recorded, "{name} per message have fallen to {count:.2}; record that");
@@ -51,4 +104,17 @@ fn the_cost_of_a_message_in_a_quiet_cluster() {
 #[test]
 fn the_cost_of_a_message_in_a_busy_cluster() {
     check(3_000, [4.50, 3.51, 0.63, 8.25, 16.3, 12_900.0]);
+}
+
+#[test]
+fn the_cost_of_a_message_with_four_loops() {
+    let shape = Shape { loops: 4, groups: 16, online: 1_000, profile: Profile::Direct, ..SMALL };
+    compare(count(shape, 5_000, 1), [1.0; 6]);
+}
+
+#[test]
+#[ignore = "takes minutes; `./x night` runs it"]
+fn the_cost_of_a_message_on_24_nodes_at_night() {
+    let large = Shape { nodes: 24, loops: 4, groups: 128, online: 20_000, profile: Profile::Direct };
+    compare(count(large, 100_000, 1), [1.0; 6]);
 }

@@ -1,4 +1,4 @@
-//! Users who chat much as in the benchmark's profile `cold`.
+//! Users who chat much as in the benchmark's profiles `cold` and `direct`.
 
 use core::net::Ipv4Addr;
 use core::time::Duration;
@@ -11,11 +11,11 @@ use throng_gateway_core::Transport;
 use throng_wire::frame::{ChannelClass, Create, Fetch, Freshness, Mark, Op, Open};
 use throng_wire::{ChannelId, ClientMsgId, Epoch, Seq, UserId};
 
-use super::Work;
-use super::cluster::{Cluster, NODES};
+use super::cluster::Cluster;
+use super::gateways::GatewayAt;
+use super::{Profile, Shape, Work};
 use crate::actor::{Actor, login_of};
 
-const ONLINE: usize = 300;
 const OFFLINE: usize = 2_700;
 
 /// The direct chats of each user with people who are offline.
@@ -23,6 +23,7 @@ const SLEEPING_CHATS: usize = 30;
 
 pub(super) struct User {
     client: Client,
+    gateway: GatewayAt,
     session: Key,
     /// A direct chat and a group with the next user, to which both subscribe, and then the sleeping chats.
     chats: Vec<ChannelId>,
@@ -35,25 +36,29 @@ fn id_of(user: usize) -> UserId {
 
 impl Cluster {
     /// A cluster whose users are connected and have their chats.
-    pub(super) fn filled() -> Self {
-        let mut cluster = Self::start();
-        cluster.pass(Duration::from_secs(10));
-        (0..ONLINE).for_each(|user| cluster.connect(user));
+    pub(super) fn filled(shape: Shape) -> Self {
+        let mut cluster = Self::start(shape);
+        let online = shape.online;
+        let is_cold = shape.profile == Profile::Cold;
+        (0..online).for_each(|user| cluster.connect(user));
         cluster.pass(Duration::from_secs(1));
-        for user in 0..ONLINE {
-            let next = id_of((user + 1) % ONLINE);
-            let offline = |n| id_of(ONLINE + (user * SLEEPING_CHATS + n) % OFFLINE);
+        for user in 0..online {
+            let next = id_of((user + 1) % online);
+            let offline = |n| id_of(online + (user * SLEEPING_CHATS + n) % OFFLINE);
             cluster.create(user, vec![next]);
-            cluster.create(user, vec![next, offline(0), offline(1), offline(2)]);
-            (0..SLEEPING_CHATS).for_each(|n| cluster.create(user, vec![offline(n)]));
+            if is_cold {
+                cluster.create(user, vec![next, offline(0), offline(1), offline(2)]);
+                (0..SLEEPING_CHATS).for_each(|n| cluster.create(user, vec![offline(n)]));
+            }
         }
         cluster.pass(Duration::from_secs(3));
-        for (user, chat) in (0..ONLINE).flat_map(|user| [(user, 0), (user, 1)]) {
-            let channel = cluster.users[user].chats[chat];
-            for member in [user, (user + 1) % ONLINE] {
-                cluster.act(member, |client, now| {
-                    client.subscribe(now, channel, Start::Head).expect("there is room")
-                });
+        for user in 0..online {
+            for channel in Vec::from_iter(cluster.users[user].chats.iter().copied().take(2)) {
+                for member in [user, (user + 1) % online] {
+                    cluster.act(member, |client, now| {
+                        client.subscribe(now, channel, Start::Head).expect("there is room")
+                    });
+                }
             }
         }
         cluster.pass(Duration::from_secs(3));
@@ -61,12 +66,14 @@ impl Cluster {
     }
 
     fn connect(&mut self, user: usize) {
-        let node = &mut self.nodes[user % NODES];
-        let session = node.gateway.handle_connect(self.now, Transport::Stream, Ipv4Addr::LOCALHOST.into());
+        let now = self.now;
+        let gateway = (user % self.shape.nodes, self.rng.below(self.shape.loops as u64) as usize);
+        let own = self.gateway(gateway);
+        let session = own.machine.handle_connect(now, Transport::Stream, Ipv4Addr::LOCALHOST.into());
         let session = session.expect("there is room");
-        node.sessions.insert(session, user);
-        let client = Actor::new(format!("user-{user}"), 1, false, &mut self.rng, self.now).machine;
-        self.users.push(User { client, session, chats: Vec::new(), sent_at: BTreeMap::new() });
+        own.sessions.insert(session, user);
+        let client = Actor::new(format!("user-{user}"), 1, false, &mut self.rng, now).machine;
+        self.users.push(User { client, gateway, session, chats: Vec::new(), sent_at: BTreeMap::new() });
         self.act(user, Client::handle_timeout);
     }
 
@@ -84,7 +91,7 @@ impl Cluster {
         self.act(user, |client, now| client.request(now, request).expect("there is room"));
     }
 
-    /// Sends messages at random times, and reads as many pages. Returns the number of messages, and their work.
+    /// Sends messages at random times, and in `cold` reads as many pages. Returns the number of messages, and their work.
     pub(super) fn chat(&mut self, per_second: u32, time: Duration) -> (u64, Work) {
         self.work = Work::default();
         let messages = u64::from(per_second) * time.as_secs();
@@ -95,6 +102,9 @@ impl Cluster {
                     .act(user, |client, now| client.publish(now, channel, Bytes::from_static(&[0; 180])));
                 cluster.users[user].sent_at.insert((channel, id.expect("there is room")), cluster.now);
             });
+            if self.shape.profile == Profile::Direct {
+                continue;
+            }
             let (delay, user, channel) = self.draw(time);
             let freshness = Freshness::AtLeast(Seq(1));
             let page =
@@ -109,8 +119,9 @@ impl Cluster {
     }
 
     fn draw(&mut self, time: Duration) -> (Duration, usize, ChannelId) {
-        let user = self.rng.below(ONLINE as u64) as usize;
+        let user = self.rng.below(self.users.len() as u64) as usize;
         let chat = match self.rng.below(5) {
+            _ if self.shape.profile == Profile::Direct => 0,
             0 | 1 => 0,
             2 => 1,
             _ => 2 + self.rng.below(SLEEPING_CHATS as u64) as usize,
@@ -123,14 +134,13 @@ impl Cluster {
         let now = self.now;
         let result = input(&mut self.users[user].client, now);
         while let Some(output) = self.users[user].client.poll_output() {
-            let User { client, session, .. } = &mut self.users[user];
-            let session = *session;
+            let &mut User { ref mut client, gateway, session, .. } = &mut self.users[user];
             match output {
                 Output::Connect { .. } => client.handle_connected(now),
                 Output::Write => {
                     let bytes = client.outgoing().to_vec();
                     client.sent(now, bytes.len());
-                    self.send(user % NODES, session, bytes);
+                    self.send(gateway, session, bytes);
                 }
                 Output::Event(event) => self.handle_event(user, event),
                 Output::Disconnect | Output::Second(_) => panic!("user {user} has lost the session"),
@@ -146,7 +156,9 @@ impl Cluster {
                     self.users[user].sent_at.remove(&(channel, client_msg_id)).expect("it was sent");
                 self.work.ack_micros += self.now.since(sent_at).as_micros() as u64;
             }
-            ClientEvent::Delivered { channel, event, messages, .. } if event.origin.is_none() => {
+            ClientEvent::Delivered { channel, event, messages, .. }
+                if event.origin.is_none() && self.shape.profile == Profile::Cold =>
+            {
                 let mark = Mark { seq: event.seq, messages };
                 self.after(Duration::from_millis(777), move |cluster| {
                     cluster.act(user, |client, now| {
