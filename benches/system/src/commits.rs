@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use anyhow::Result;
-use serde_json::{Value, json};
+use serde_json::json;
 use throng_rig::generator::{self, Measured};
 use throng_rig::local_cluster::LocalCluster;
 use throng_rig::options::Options;
@@ -13,7 +13,7 @@ use throng_rig::programs::THRONG;
 use throng_rig::results;
 use throng_rig::table::{grouped, markdown, median};
 use throng_rig::tally::Tally;
-use throng_rig::usage::floor;
+use throng_rig::usage::{cpu_seconds, floor};
 
 use super::peer::{self, Nats};
 
@@ -53,6 +53,8 @@ struct Round {
     max: Measured,
     half: Measured,
     unloaded: Measured,
+    /// CPU time of all servers for a commit at the highest rate, in microseconds.
+    cpu_us: f64,
 }
 
 struct Programs {
@@ -88,27 +90,36 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
 }
 
 impl Programs {
-    fn load(&self) -> Vec<String> {
-        let seconds = format!("{}s", self.seconds);
-        ["--find-max", "--unloaded", UNLOADED_PER_S, "--duration", &seconds].map(str::to_owned).to_vec()
+    /// Measures the rates and latencies, and then the CPU time in a run that has only the highest rate.
+    fn round(&self, args: &[String], targets: &[String], servers: &[u32]) -> Result<Round> {
+        let run = |load: &[&str]| {
+            let duration = format!("--duration={}s", self.seconds);
+            let load = load.iter().map(|word| (*word).to_owned()).chain([duration]);
+            generator::report(&self.loadgen, &Vec::from_iter(args.iter().cloned().chain(load)), targets)
+        };
+        let used = || servers.iter().map(|&pid| cpu_seconds(pid)).sum::<Result<f64>>();
+        let report = run(&["--find-max", "--unloaded", UNLOADED_PER_S])?;
+        let before = used()?;
+        let commits = generator::number(&run(&["--warmup=0s"])?, "/phases/0/acked")?;
+        Ok(Round {
+            max: generator::phase(&report, "max")?,
+            half: generator::phase(&report, "rate")?,
+            unloaded: generator::phase(&report, "unloaded")?,
+            cpu_us: (used()? - before) * 1e6 / commits,
+        })
     }
 
     fn throng(&self) -> Result<Round> {
         let cluster = LocalCluster::start(Command::new(&self.throng), NODES, SHARDS, &[])?;
-        let mut args = vec!["publish".to_owned(), "--quiet".to_owned()];
-        args.extend(self.load());
-        let sessions = SESSIONS.to_string();
-        let channels = CHANNELS.to_string();
-        args.extend(["--sessions", &sessions, "--channels", &channels, "--key"].map(str::to_owned));
-        args.push(cluster.key());
-        Round::of(&generator::report(&self.loadgen, &args, &cluster.targets())?)
+        let words = format!("publish --quiet --sessions {SESSIONS} --channels {CHANNELS} --key");
+        let args = Vec::from_iter(words.split(' ').map(str::to_owned).chain([cluster.key()]));
+        let pids = Vec::from_iter(cluster.statuses().map(|status| status.ready.pid));
+        self.round(&args, &cluster.targets(), &pids)
     }
 
     fn nats(&self, shape: Shape) -> Result<Round> {
         let servers = Nats::start(&self.nats)?;
-        let mut args = nats_args(shape);
-        args.extend(self.load());
-        Round::of(&generator::report(&self.loadgen, &args, &servers.targets())?)
+        self.round(&nats_args(shape), &servers.targets(), &Vec::from_iter(servers.pids()))
     }
 
     /// Finds the configuration in which NATS commits the most.
@@ -141,36 +152,29 @@ fn nats_args(Shape(streams, connections, window): Shape) -> Vec<String> {
 }
 
 impl Round {
-    fn of(report: &Value) -> Result<Self> {
-        Ok(Self {
-            max: generator::phase(report, "max")?,
-            half: generator::phase(report, "rate")?,
-            unloaded: generator::phase(report, "unloaded")?,
-        })
-    }
-
     fn figures(&self) -> [f64; FIGURES.len()] {
-        let Self { max, half, unloaded } = self;
-        [max.per_s, half.p50_ms, half.p99_ms, unloaded.p50_ms, unloaded.p99_ms]
+        let Self { max, half, unloaded, cpu_us } = self;
+        [max.per_s, half.p50_ms, half.p99_ms, unloaded.p50_ms, unloaded.p99_ms, *cpu_us]
     }
 }
 
 /// Name of each figure, and whether higher is better.
-const FIGURES: [(&str, bool); 5] = [
+const FIGURES: [(&str, bool); 6] = [
     ("commits per second", true),
     ("ack p50 at half of its own maximum, ms", false),
     ("ack p99 at half of its own maximum, ms", false),
     ("ack p50 unloaded, ms", false),
     ("ack p99 unloaded, ms", false),
+    ("CPU time of a commit, µs", false),
 ];
 
 /// Minimum ratio of the commit rates.
 const RATE_RATIO: f64 = 2.0;
 
 fn say(name: &str, round: Round) -> Round {
-    let [rate, half50, half99, idle50, idle99] = round.figures();
+    let [rate, half50, half99, idle50, idle99, cpu_us] = round.figures();
     println!(
-        "{name}: {}/s, at half p50 {half50:.2} p99 {half99:.2} ms, unloaded p50 {idle50:.3} p99 {idle99:.3} ms",
+        "{name}: {}/s, {cpu_us:.1} µs, at half p50 {half50:.2} p99 {half99:.2} ms, unloaded p50 {idle50:.3} p99 {idle99:.3} ms",
         grouped(rate)
     );
     round

@@ -21,7 +21,7 @@ use throng_rig::tally::Tally;
 use super::capacity::OBJECTIVES;
 use super::peer::{self, Nats};
 use home::{Home, NODES, SHARDS};
-use rounds::{CPU, KNEE, P99, Round, Rounds, SUSTAINED};
+use rounds::{CPU, KNEE, P50, P99, Round, Rounds, SUSTAINED};
 
 pub(super) const DIRECT: &str = include_str!("../../profiles/direct.toml");
 const COLD: &str = include_str!("../../profiles/cold.toml");
@@ -208,8 +208,9 @@ impl Bench {
 fn curve(direct: impl Fn(&str) -> Result<Round>) -> Result<Round> {
     let mut round = Round::default();
     for rate in CURVE_RATES {
-        let p99_ms = direct(&format!("--rate {rate} {CURVE_DURATION}"))?.figures[P99];
-        round.curve.insert(rate, p99_ms);
+        let figures = direct(&format!("--rate {rate} {CURVE_DURATION}"))?.figures;
+        let p99_ms = figures[P99];
+        round.curve.insert(rate, figures);
         if p99_ms > CURVE_MS_MAX {
             break;
         }
@@ -222,7 +223,7 @@ fn direct_figures(report: &Value, cpu_s: f64) -> Result<Round> {
     let at = |path: &str| number(report, &format!("/phases/0/{path}"));
     let figures = BTreeMap::from([
         (CPU, cpu_s * 1e6 / at("acked")?),
-        ("delivery p50, ms", at("deliver/corrected/p50_ms")?),
+        (P50, at("deliver/corrected/p50_ms")?),
         (P99, at("deliver/corrected/p99_ms")?),
     ]);
     Ok(Round { figures, ..Round::default() })

@@ -14,34 +14,87 @@ use super::home::STATE_PER_CACHE;
 pub(super) const CPU: &str = "CPU time per message, µs";
 pub(super) const SUSTAINED: &str = "sustained rate, messages/s";
 pub(super) const KNEE: &str = "highest rate within the objectives, messages/s";
+pub(super) const P50: &str = "delivery p50, ms";
 pub(super) const P99: &str = "delivery p99, ms";
 
 const SYSTEMS: [&str; 3] = ["Throng", "baseline", "JetStream"];
 
-/// A load and its figure, the system that it is compared with, and the range that Throng's share of it should be in.
-const TARGETS: [(&str, &str, &str, f64, f64); 4] = [
-    ("direct", CPU, "JetStream", 0.0, 1.0),
-    ("cold", CPU, "baseline", 0.0, 0.7),
-    ("cold", SUSTAINED, "baseline", 1.3, f64::MAX),
-    ("cold", KNEE, "baseline", 1.5, f64::MAX),
+/// What a figure of a load should be, next to that of another system.
+struct Target {
+    load: &'static str,
+    figure: &'static str,
+    other: &'static str,
+    is_met: fn(f64, f64) -> bool,
+}
+
+const TARGETS: [Target; 7] = [
+    Target { load: "direct", figure: CPU, other: "JetStream", is_met: |ours, theirs| ours <= 0.5 * theirs },
+    Target { load: "direct", figure: P50, other: "JetStream", is_met: |ours, theirs| ours <= theirs + 1.0 },
+    Target { load: "curve", figure: CPU, other: "JetStream", is_met: |ours, theirs| ours <= theirs },
+    Target { load: "curve", figure: P50, other: "JetStream", is_met: |ours, theirs| ours <= theirs + 1.0 },
+    Target {
+        load: "curve",
+        figure: P99,
+        other: "JetStream",
+        is_met: |ours, theirs| ours <= (1.25 * theirs).max(theirs + 2.0),
+    },
+    Target { load: "lived-in", figure: CPU, other: "baseline", is_met: |ours, theirs| ours <= 0.85 * theirs },
+    Target { load: "lived-in", figure: KNEE, other: "baseline", is_met: |ours, theirs| ours >= theirs },
 ];
+
+pub(super) type Figures = BTreeMap<&'static str, f64>;
 
 /// One measurement of one system.
 #[derive(Default)]
 pub(super) struct Round {
-    pub(super) figures: BTreeMap<&'static str, f64>,
-    /// The p99 of deliveries in milliseconds, by rate.
-    pub(super) curve: BTreeMap<u32, f64>,
+    pub(super) figures: Figures,
+    /// The same by rate.
+    pub(super) curve: BTreeMap<u32, Figures>,
     /// The claim of a search, and its interval log.
     pub(super) claim: Option<[String; 2]>,
 }
 
+/// The value of each round, by figure and system.
+#[derive(Default)]
+struct Table(BTreeMap<&'static str, BTreeMap<&'static str, Vec<f64>>>);
+
+impl Table {
+    fn add(&mut self, system: &'static str, figures: Figures) {
+        for (figure, value) in figures {
+            self.0.entry(figure).or_default().entry(system).or_default().push(value);
+        }
+    }
+
+    fn values(&self, figure: &str, system: &str) -> Option<Vec<f64>> {
+        self.0.get(figure)?.get(system).cloned()
+    }
+
+    /// Prints the medians, and compares them with the targets of the load.
+    fn report(&self, load: &str, title: &str) -> Tally {
+        let of = |figure: &str, system: &str| self.values(figure, system).map(median);
+        let write = |value: f64| if value < 100.0 { format!("{value:.1}") } else { grouped(value) };
+        let row = |figure: &&str| {
+            let cells = SYSTEMS.map(|system| of(figure, system).map(write).unwrap_or_default());
+            [(*figure).to_owned()].into_iter().chain(cells).collect()
+        };
+        let rows = Vec::from_iter(self.0.keys().map(row));
+        println!("\n{}", markdown(&[&[title][..], &SYSTEMS].concat(), &rows));
+        let mut tally = Tally::default();
+        for Target { figure, other, is_met, .. } in TARGETS.iter().filter(|target| target.load == load) {
+            let Some((ours, theirs)) = of(figure, "Throng").zip(of(figure, other)) else { continue };
+            let is_met = is_met(ours, theirs);
+            println!("{figure}: {:.2} × {other}, {}", ours / theirs, if is_met { "met" } else { "missed" });
+            tally += Tally::one(is_met);
+        }
+        tally
+    }
+}
+
 #[derive(Default)]
 pub(super) struct Rounds {
-    /// The value of each round, by figure and system.
-    figures: BTreeMap<&'static str, BTreeMap<&'static str, Vec<f64>>>,
-    /// The same by system and rate.
-    curves: BTreeMap<&'static str, BTreeMap<u32, Vec<f64>>>,
+    figures: Table,
+    /// The same by rate.
+    curve: BTreeMap<u32, Table>,
     /// The claims of this build, with their CPU times.
     claims: Vec<(f64, [String; 2])>,
 }
@@ -49,40 +102,29 @@ pub(super) struct Rounds {
 impl Rounds {
     pub(super) fn add(&mut self, system: &'static str, Round { figures, curve, claim }: Round) {
         self.claims.extend(claim.filter(|_| system == "Throng").map(|claim| (figures[CPU], claim)));
-        for (figure, value) in figures {
-            println!("{system}, {figure}: {value:.1}");
-            self.figures.entry(figure).or_default().entry(system).or_default().push(value);
+        if !figures.is_empty() {
+            println!("{system}: {figures:.1?}");
         }
-        for (rate, ms) in curve {
-            println!("{system} at {rate} a second, {P99}: {ms:.1}");
-            self.curves.entry(system).or_default().entry(rate).or_default().push(ms);
+        self.figures.add(system, figures);
+        for (rate, figures) in curve {
+            println!("{system} at {rate} a second: {figures:.1?}");
+            self.curve.entry(rate).or_default().add(system, figures);
         }
     }
 
     /// Prints the medians, and writes them into a file together with `result`. A full run also keeps its median claim.
     pub(super) fn report(mut self, load: &str, mut result: Value, is_full: bool) -> Result<Tally> {
-        let of = |figure: &str, system: &str| Some(median(self.figures.get(figure)?.get(system)?.clone()));
-        let write = |value: f64| if value < 100.0 { format!("{value:.1}") } else { grouped(value) };
-        let row = |figure: &&str| {
-            let cells = SYSTEMS.map(|system| of(figure, system).map(write).unwrap_or_default());
-            [(*figure).to_owned()].into_iter().chain(cells).collect()
-        };
-        let rows = Vec::from_iter(self.figures.keys().map(row));
-        println!("\n{}", markdown(&[&[load][..], &SYSTEMS].concat(), &rows));
         let state = number(&result, "/states/Throng/state_per_cache")?;
         println!("the state is {state:.1} times as large as the caches; the target is {STATE_PER_CACHE}");
         let mut tally = Tally::one(state >= STATE_PER_CACHE);
-        for (_, figure, other, least, most) in TARGETS.into_iter().filter(|target| target.0 == load) {
-            let Some((ours, theirs)) = of(figure, "Throng").zip(of(figure, other)) else { continue };
-            let ratio = ours / theirs;
-            let is_met = (least..=most).contains(&ratio);
-            println!("{figure}: {ratio:.2} × {other}, {}", if is_met { "met" } else { "missed" });
-            tally += Tally::one(is_met);
-        }
-        if self.curves.is_empty() {
-            result["figures"] = json!(self.figures);
+        if self.curve.is_empty() {
+            tally += self.figures.report(load, load);
+            result["figures"] = json!(self.figures.0);
         } else {
-            result["curves"] = json!(self.curves);
+            for (rate, table) in &self.curve {
+                tally += table.report(load, &format!("{rate} a second"));
+                result["curve"][rate.to_string()] = json!(table.0);
+            }
             result["plot"] = self.plot();
         }
         results::write(&format!("chat-{}", if is_full { load } else { "short" }), result)?;
@@ -97,14 +139,13 @@ impl Rounds {
     /// The medians, for `throng-loadgen plot`. A round that has ended before a rate counts as the slowest there.
     fn plot(&self) -> Value {
         let line = |system| {
-            let curve = self.curves.get(system)?;
-            let rounds = curve.values().next()?.len();
-            let point = |(rate, values): (&u32, &Vec<f64>)| {
-                let mut values = values.clone();
+            let rounds = self.curve.values().next()?.values(P99, system)?.len();
+            let point = |(rate, table): (&u32, &Table)| {
+                let mut values = table.values(P99, system)?;
                 values.resize(rounds, f64::INFINITY);
                 Some((*rate, median(values))).filter(|(_, ms)| ms.is_finite())
             };
-            Some(json!({ "name": system, "points": Vec::from_iter(curve.iter().filter_map(point)) }))
+            Some(json!({ "name": system, "points": Vec::from_iter(self.curve.iter().filter_map(point)) }))
         };
         let lines = Vec::from_iter(SYSTEMS.into_iter().filter_map(line));
         json!({ "title": "Time to deliver, p99", "x": "direct messages per second", "unit": "ms", "lines": lines })
