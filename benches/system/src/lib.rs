@@ -29,6 +29,7 @@ pub fn run(args: &[String]) -> Result<Tally> {
         Some((name, rest)) if name == "faults" => faults::run(rest),
         Some((name, rest)) if name == "gateway" => gateway::run(rest),
         Some((name, rest)) if name == "interfaces" => interfaces::run(rest),
+        Some((name, rest)) if name == "loops" => chat::loops::run(rest),
         Some((name, rest)) if name == "merges" => merges::run(rest),
         Some((name, rest)) if name == "million" => gateway::million::run(rest),
         Some((name, rest)) if name == "reads" => reads::run(rest),

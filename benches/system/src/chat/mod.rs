@@ -1,6 +1,7 @@
 //! `./x bench chat`: three nodes whose users have a past, next to NATS JetStream and to another build of Throng.
 
 mod home;
+pub(super) mod loops;
 mod rounds;
 
 use std::collections::BTreeMap;
@@ -155,10 +156,7 @@ impl Bench {
 
     fn direct(&self, home: &Home, cluster: &LocalCluster, load: &str) -> Result<Round> {
         let report = self.load(cluster, &home.lived_in(DIRECT), self.direct_sessions(), load)?;
-        let cpu =
-            |node, moment| number(&report, &format!("/server/nodes/{node}/{moment}/resources/cpu_seconds"));
-        let used = (0..NODES).map(|node| Ok(cpu(node, "after")? - cpu(node, "before")?));
-        direct_figures(&report, used.sum::<Result<f64>>()?)
+        direct_figures(&report, nodes_cpu_seconds(&report)?)
     }
 
     fn jetstream(&self, load: &str) -> Result<Round> {
@@ -216,6 +214,12 @@ fn curve(direct: impl Fn(&str) -> Result<Round>) -> Result<Round> {
         }
     }
     Ok(round)
+}
+
+/// The CPU time that all nodes have used during a run.
+fn nodes_cpu_seconds(report: &Value) -> Result<f64> {
+    let cpu = |node, moment| number(report, &format!("/server/nodes/{node}/{moment}/resources/cpu_seconds"));
+    (0..NODES).map(|node| Ok(cpu(node, "after")? - cpu(node, "before")?)).sum()
 }
 
 /// A run only passes if each acknowledged message was delivered.
