@@ -166,7 +166,7 @@ pub(crate) struct PlanArgs {
     /// The caches of each node (`limits.cache_mb`), such as 4GB. Default: a quarter of its memory.
     #[arg(long, value_parser = size, value_name = "SIZE")]
     pub(super) cache: Option<u64>,
-    /// Router loops of each node. Default: one per core up to 16, but one on two cores.
+    /// Router loops of each node. Default: one for every three cores, up to 16.
     #[arg(long, value_parser = count, value_name = "N")]
     pub(super) loops: Option<u64>,
     /// The largest disk of a node, such as 8TB. Default: as large as the plan needs.

@@ -71,6 +71,21 @@ fn heartbeats_grow_rarer_on_full_gateways_unless_their_interval_is_fixed() {
 }
 
 #[test]
+fn a_node_of_16_cores_has_six_loops_and_sends_presence_once_to_each_process() {
+    let (exit, text) = end(&mut Process::loadgen(&["plan", "--users", "50M", "--cores", "16", "--json"]));
+    assert_eq!(exit, 0, "{text}");
+    assert_contains(&text, &["max(6 router loops"]);
+    let plan: Value = serde_json::from_str(&text).expect("only JSON");
+    let limits = plan["limits"].as_array().expect("a list");
+    let presence = limits.iter().find(|limit| limit["name"] == "presence per node").expect("shown");
+    assert_eq!(
+        figure(presence, "need").round(),
+        10_000.0,
+        "100,000 messages a second cause a tenth as many changes"
+    );
+}
+
+#[test]
 fn sessions_cost_more_on_the_processor_of_a_slower_claim() {
     let factor = |claim: &str| {
         let (_, text) = run(claim, "");

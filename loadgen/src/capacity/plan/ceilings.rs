@@ -55,10 +55,11 @@ pub(super) fn of(inputs: &Inputs, plan: &Plan) -> Vec<Ceiling> {
         remedy,
         write,
     };
-    // A gateway process has a loop per core for TCP and one for QUIC.
     let state = plan.history_bytes / plan.nodes;
+    // A separate gateway has a loop per core for TCP and one for QUIC.
     let links = plan.gateways * inputs.cores * 2.0;
-    let copies = plan.peak_rate * inputs.habits.presence * links / plan.nodes;
+    // Each change goes once to each process with gateways, whether those are the nodes or separate ones.
+    let copies = plan.peak_rate * inputs.habits.presence * plan.gateways.max(plan.nodes) / plan.nodes;
     let mut all = vec![
         row(
             "nodes of a cluster",
@@ -86,7 +87,7 @@ pub(super) fn of(inputs: &Inputs, plan: &Plan) -> Vec<Ceiling> {
             copies,
             PRESENCE_COPIES_MAX,
             rate,
-            "set `loops` and `quic_loops` below the number of cores",
+            "run fewer, larger gateways on separate machines",
         ),
         row("state in open files", state, OPEN_BYTES_MAX, bytes, "plan with a smaller --disk"),
         row(

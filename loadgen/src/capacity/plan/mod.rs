@@ -29,8 +29,9 @@ use sizing::{Habits, Inputs, Plan, Size};
 use transports::{SessionCosts, Shares};
 use work::Work;
 
-/// `LOOPS_MAX` of a node.
+/// `LOOPS_MAX` of a node, and the cores for each of its loops by default.
 const LOOPS_MAX: u64 = 16;
+const CORES_PER_DEFAULT_LOOP: u64 = 3;
 
 /// The memory of a general-purpose machine for each of its cores, in bytes.
 const MEMORY_PER_CORE: u64 = 4_000_000_000;
@@ -160,7 +161,7 @@ fn inputs(args: &PlanArgs, record: &Record) -> Result<Inputs, Failure> {
         cores: cores as f64,
         memory_bytes: memory as f64,
         cache_bytes: args.cache.unwrap_or(memory / 4) as f64,
-        loops: args.loops.unwrap_or(if cores > 2 { cores } else { 1 }).min(LOOPS_MAX) as f64,
+        loops: args.loops.unwrap_or(cores.div_ceil(CORES_PER_DEFAULT_LOOP)).min(LOOPS_MAX) as f64,
         disk_bytes: args.disk.map(|bytes| bytes as f64),
         file_share: args.file_share,
         file_bytes: args.file_size as f64,
