@@ -87,7 +87,7 @@ fn an_export_is_incomplete_until_its_lost_files_are_back_or_accepted() {
 }
 
 #[test]
-fn a_chat_takes_two_requests_and_an_export_continues_with_files_that_lack_their_names() {
+fn short_chats_share_requests_and_an_export_continues_with_files_that_lack_their_names() {
     const CHATS: usize = 40;
     let dir = tempfile::tempdir().expect("a directory");
     let [data, out] = ["data", "out"].map(|it| dir.path().join(it));
@@ -98,6 +98,9 @@ fn a_chat_takes_two_requests_and_an_export_continues_with_files_that_lack_their_
     alice.must("PATCH", group, json!({ "name": "Harbour" }));
     for method in ["PUT", "DELETE"] {
         alice.must(method, &format!("{group}/members/{}", bob.id), Value::Null);
+    }
+    for text in ["first", "second"] {
+        alice.write(&groups[1], text);
     }
     let export = || throng(&["export", path(&out), "--data-dir", path(&data), "--server", &node.websocket()]);
     let said = export();
@@ -121,15 +124,51 @@ fn a_chat_takes_two_requests_and_an_export_continues_with_files_that_lack_their_
     let log = wait("the request after the export is in the log", || {
         fs::read_to_string(data.join("audit-service.log")).ok().filter(|it| it.contains("\"later\""))
     });
-    assert_eq!(log.matches("GET /v1/channels/").count(), 2 * listed.len(), "{log}");
+    let requests = ["GET /v1/service/contents", "GET /v1/channels/"].map(|it| log.matches(it).count());
+    assert_eq!(requests, [3, 0], "{log}");
+    assert!(groups.iter().all(|group| log.contains(id_of(group))), "{log}");
 
-    // A power cut can keep any of the names that a batch has given.
+    // A power cut can keep any of the names that a batch has given. These chats are then read one by one.
     let complete = contents(&out);
     fs::remove_file(out.join("COMPLETE")).expect("removed");
     for (group, name) in groups.iter().zip(["members", "events"]).chain([(&groups[1], "members")]) {
         let file = out.join(format!("channels/{}/{name}.jsonl", id_of(group)));
         fs::rename(&file, file.with_added_extension("part")).expect("renamed");
     }
+    fs::write(out.join(format!("channels/{}/events.jsonl.part", id_of(&groups[1]))), "").expect("emptied");
     assert_eq!(export().code, Some(0));
     assert!(contents(&out) == complete);
+}
+
+#[test]
+fn long_messages_do_not_fit_into_a_shared_answer_and_are_exported_all_the_same() {
+    const CHATS: usize = 8;
+    const MESSAGES: usize = 8;
+    let dir = tempfile::tempdir().expect("a directory");
+    let [data, out] = ["data", "out"].map(|it| dir.path().join(it));
+    let (node, mut alice) = start(dir.path(), "");
+    // JSON needs six bytes for each of these characters.
+    let long = format!("a{}", "\u{1}".repeat(10_000));
+    let groups = [(); CHATS].map(|()| alice.open_group());
+    for group in groups.iter().cycle().take(CHATS * MESSAGES) {
+        alice.write(group, &long);
+    }
+    let foreign = minted(&node.websocket(), &data, &["--user=eve", "--tenant=7"]).open_group();
+
+    let mut backend = minted(&node.websocket(), &data, &["--service=shop", "--tenant=0"]);
+    let ids = groups.each_ref().map(|group| id_of(group));
+    let contents = "/v1/service/contents?channels=";
+    let answer = backend.get(&format!("{contents}{},{}", id_of(&foreign), ids.join(",")));
+    let answered =
+        Vec::from_iter(answer["channels"].as_array().expect("a list").iter().map(|it| text(&it["id"])));
+    assert!((1..CHATS).contains(&answered.len()) && ids.starts_with(&answered), "{answered:?}");
+    assert_eq!(backend.ask("GET", &format!("{contents}{}", [ids[0]; 17].join(",")), None).0, 422);
+    assert_eq!(backend.ask("GET", &format!("{contents}{}&epoch=0", ids[0]), None).0, 410);
+
+    let said = throng(&["export", path(&out), "--data-dir", path(&data), "--server", &node.websocket()]);
+    assert_eq!(said.code, Some(0), "{}", said.stderr);
+    for id in ids {
+        let written = fs::read_to_string(out.join(format!("channels/{id}/events.jsonl"))).expect("there");
+        assert_eq!(written.matches(&json!(long).to_string()).count(), MESSAGES);
+    }
 }

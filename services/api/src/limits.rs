@@ -88,6 +88,15 @@ pub const LISTING_FULL_STEPS_MAX: usize = 4;
 /// Channels of such a page whose details are read at the same time. Each answer has less than 1 kB.
 pub const LISTING_DETAILS_IN_FLIGHT: usize = 50;
 
+/// Channels in one request for their contents. All are read at the same time, with fewer operations than an inbox takes.
+pub const CONTENTS_CHANNELS_MAX: usize = 16;
+
+/// Members of each of these channels, and its events.
+pub const CONTENTS_ITEMS_MAX: u16 = 50;
+
+/// Their JSON, in bytes. That is enough for 800 events of 1,300 bytes.
+pub const CONTENTS_BYTES_MAX: usize = 1 << 20;
+
 /// Incoming webhooks that a backend creates in the name of one user.
 pub const INCOMING_PER_SERVED_USER: u32 = 10_000;
 

@@ -567,6 +567,7 @@ const ENDPOINTS: &[&str] = &[
     "get /v1/search",
     "get /v1/service/channels",
     "get /v1/service/channels/{channel}/record",
+    "get /v1/service/contents",
     "get /v1/service/records",
     "get /v1/service/reports",
     "get /v1/service/users/{user}/erasure",

@@ -76,6 +76,7 @@ OWN = {
     "make_provider_link": {"person": lambda s: s.with_password.id},
     "make_reset_link": {"person": lambda s: s.with_password.id},
     "post_to_hook": {"key": lambda s: last_part(s.hook["path"])},
+    "read_contents": {"channels": lambda s: s.channel},
     "redeem_invitation": GROUP_LINK | {"Throng-User": lambda s: s.customer},
     "refresh_tokens": {"refresh_token": lambda s: s.person.refresh_token},
     "remove_default_group": {"channel": lambda s: s.admins_channel},

@@ -15,9 +15,10 @@ use throng_wire::{BlobId, ChannelId, Seq};
 use tokio::task::spawn_blocking;
 
 use super::batch::Batch;
+use super::contents::{Beginning, Contents, is_short};
 use super::lines::Lines;
 use super::list::Planned;
-use super::members;
+use super::members::{self, Profiles};
 use super::progress::Progress;
 use super::server::Server;
 
@@ -40,19 +41,43 @@ enum Download {
     Lost,
 }
 
-pub(super) async fn export(
+/// Exports some channels. The short ones that no earlier run has begun share one request.
+pub(super) async fn export_all(
+    server: &mut Server,
+    (dir, epoch): (&Path, u64),
+    channels: &[Planned],
+    batch: &Batch,
+    progress: &Progress,
+) -> Result<()> {
+    let short = channels.iter().filter(|planned| is_short(planned)).map(|planned| planned.id.as_str());
+    let new = Vec::from_iter(short.filter(|id| !dir.join("channels").join(id).exists()));
+    let mut contents = Contents::read(server, epoch, &new).await?;
+    for planned in channels {
+        let exported =
+            export(server, (dir, epoch), planned, contents.take(&planned.id), batch, progress).await;
+        exported.with_context(|| format!("channel {}", planned.id))?;
+    }
+    Ok(())
+}
+
+async fn export(
     server: &mut Server,
     (dir, epoch): (&Path, u64),
     &Planned { ref id, head }: &Planned,
+    beginning: Option<(Beginning, &Profiles)>,
     batch: &Batch,
     progress: &Progress,
 ) -> Result<()> {
     let channel: ChannelId = id.parse()?;
     let folder = dir.join(format!("channels/{channel}"));
     let [members, events] = ["members.jsonl", "events.jsonl"].map(|name| folder.join(name));
+    let (known_members, mut first_page) = match beginning {
+        Some((it, profiles)) => ((!it.more_members).then_some((it.members, profiles)), Some(it.events)),
+        None => (None, None),
+    };
     if !members.exists() {
         fs::create_dir_all(&folder)?;
-        batch.add(members::write(server, channel, &members).await?).await?;
+        batch.add(members::write(server, channel, &members, known_members).await?).await?;
     }
     if events.exists() {
         progress.pass(head, 0);
@@ -64,9 +89,10 @@ pub(super) async fn export(
     // After a lost file, the channel is only read on, to count the others. The next run continues in front of that file.
     let mut is_intact = true;
     while after < head {
-        let path =
-            format!("/v1/channels/{channel}/events?after={after}&limit={PAGE_EVENTS_MAX}&epoch={epoch}");
-        let mut events = server.get::<Page>(&path).await?.events;
+        let mut events = match first_page.take() {
+            Some(events) => events,
+            None => read_page(server, channel, epoch, after).await?,
+        };
         let mut last = head;
         events.retain(|event| event["seq"].as_u64() <= Some(head));
         for event in &mut events {
@@ -90,6 +116,11 @@ pub(super) async fn export(
         batch.add(lines).await?;
     }
     Ok(())
+}
+
+async fn read_page(server: &mut Server, channel: ChannelId, epoch: u64, after: u64) -> Result<Vec<Value>> {
+    let path = format!("/v1/channels/{channel}/events?after={after}&limit={PAGE_EVENTS_MAX}&epoch={epoch}");
+    Ok(server.get::<Page>(&path).await?.events)
 }
 
 /// Downloads a file, and adds its path and hash to its description. Its sender has chosen its name, so that is not used.

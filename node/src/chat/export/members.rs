@@ -1,5 +1,6 @@
 //! `members.jsonl`: present and former members, with the names of those who have accounts.
 
+use std::collections::HashMap;
 use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
@@ -19,9 +20,34 @@ struct Page {
     users: Vec<Value>,
 }
 
-/// Returns the complete file.
-pub(super) async fn write(server: &mut Server, channel: ChannelId, path: &Path) -> Result<Lines> {
+/// Profiles by the ids of their users.
+pub(super) struct Profiles(HashMap<String, Value>);
+
+impl Profiles {
+    pub(super) fn new(users: Vec<Value>) -> Self {
+        Self(users.into_iter().filter_map(|user| Some((user["id"].as_str()?.to_owned(), user))).collect())
+    }
+
+    fn add_names(&self, member: &mut Value) {
+        let Some(profile) = member["user"].as_str().and_then(|user| self.0.get(user)) else { return };
+        for field in ["name", "display_name", "bot"].into_iter().filter(|field| !profile[field].is_null()) {
+            member[field] = profile[field].clone();
+        }
+    }
+}
+
+/// Returns the complete file. `known` has all members, if they were read ahead.
+pub(super) async fn write(
+    server: &mut Server,
+    channel: ChannelId,
+    path: &Path,
+    known: Option<(Vec<Value>, &Profiles)>,
+) -> Result<Lines> {
     let mut lines = Lines::create(path)?;
+    if let Some((members, profiles)) = known {
+        append(&mut lines, 0, members, profiles)?;
+        return Ok(lines);
+    }
     let mut after = 0;
     loop {
         let path = format!("/v1/channels/{channel}/members?after={after}&limit={MEMBERS_PAGE_MAX}");
@@ -35,18 +61,19 @@ pub(super) async fn write(server: &mut Server, channel: ChannelId, path: &Path) 
                 member["present"] = present.iter().any(|it| it["member"] == member["member"]).into();
             }
         }
-        for member in &mut members {
-            after =
-                member["member"].as_u64().filter(|it| *it > after).context("a member has a wrong number")?;
-            let Some(profile) = users.iter().find(|it| it["id"] == member["user"]) else { continue };
-            for field in ["name", "display_name", "bot"].into_iter().filter(|field| !profile[field].is_null())
-            {
-                member[field] = profile[field].clone();
-            }
-        }
-        lines.append(&members)?;
+        after = append(&mut lines, after, members, &Profiles::new(users))?;
         if !more {
             return Ok(lines);
         }
     }
+}
+
+/// Writes the members that follow the number `after`, and returns the last number.
+fn append(lines: &mut Lines, mut after: u64, mut members: Vec<Value>, profiles: &Profiles) -> Result<u64> {
+    for member in &mut members {
+        after = member["member"].as_u64().filter(|it| *it > after).context("a member has a wrong number")?;
+        profiles.add_names(member);
+    }
+    lines.append(&members)?;
+    Ok(after)
 }

@@ -4,6 +4,7 @@
 
 mod batch;
 mod channel;
+mod contents;
 mod lines;
 mod list;
 mod members;
@@ -32,7 +33,7 @@ use super::token::minter;
 use crate::cli::ExportArgs;
 use crate::error::Failure;
 
-/// Channels that are exported at the same time. This leaves half of the requests of its address to other programs.
+/// Requests in flight. This leaves half of the requests of its address to other programs.
 const WORKERS: usize = REQUESTS_PER_CLIENT / 2;
 
 /// Life of the token that the command issues for itself, in seconds.
@@ -98,12 +99,13 @@ async fn export(args: &ExportArgs, options: &ClientOptions) -> Result<()> {
     }
     list::read(&list)?.try_for_each(|channel| channel.map(|channel| progress.plan(channel.head)))?;
     let channels = RefCell::new(list::read(&list)?);
-    let next = || channels.borrow_mut().next();
+    let next = || contents::next_channels(&mut *channels.borrow_mut());
     let work = async |_| {
         let mut server = Server::new(options)?;
-        while let Some(planned) = next().transpose()? {
-            let exported = channel::export(&mut server, (dir, epoch), &planned, &batch, &progress).await;
-            exported.with_context(|| format!("channel {}", planned.id))?;
+        while let planned = next()?
+            && !planned.is_empty()
+        {
+            channel::export_all(&mut server, (dir, epoch), &planned, &batch, &progress).await?;
         }
         anyhow::Ok(())
     };

@@ -89,22 +89,31 @@ pub(super) async fn listed(
     let channel = id(channel)?;
     let after = MemberNo(range.after);
     let limit = limit(range.limit, 100, MEMBERS_PAGE_MAX)?;
-    let ask = |list| caller.ask(frame::Members { channel, after, limit, list });
-    let page = ask(list);
-    // The present members are among all members, so their page reaches at least as far.
-    let present = (list == MemberList::All && caller.bearer.is_service).then(|| ask(MemberList::Present));
-    let frame::MembersPage { more, members, .. } = page.await?;
-    let present = OptionFuture::from(present).await.transpose()?;
-    let ids = Vec::from_iter(members.iter().map(|member| member.user));
+    let (members, page) = read(caller, frame::Members { channel, after, limit, list }).await?;
+    let ids = Vec::from_iter(page.members.iter().map(|member| member.user));
     let users = if range.profiles { Some(caller.app.profiles_for(caller.bearer, &ids).await?) } else { None };
-    let members = members.into_iter().map(|member| Member {
+    Ok(Json(Members { members, more: page.more, users }))
+}
+
+/// Returns a page of members, both for JSON and as the shard has sent it.
+pub(super) async fn read(
+    caller: &Caller,
+    request: frame::Members,
+) -> Result<(Vec<Member>, frame::MembersPage), Problem> {
+    let page = caller.ask(request);
+    // The present members are among all members, so their page reaches at least as far.
+    let present = (request.list == MemberList::All && caller.bearer.is_service)
+        .then(|| caller.ask(frame::Members { list: MemberList::Present, ..request }));
+    let page = page.await?;
+    let present = OptionFuture::from(present).await.transpose()?;
+    let members = Vec::from_iter(page.members.iter().map(|member| Member {
         member: member.member.0,
         user: member.user.to_string(),
         role: member.role.into(),
         until: Some(member.until.0).filter(|until| *until > 0),
         present: present.as_ref().map(|page| page.members.iter().any(|it| it.member == member.member)),
-    });
-    Ok(Json(Members { members: members.collect(), more, users }))
+    }));
+    Ok((members, page))
 }
 
 /// Join an open channel, or add someone to a channel

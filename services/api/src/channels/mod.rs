@@ -1,5 +1,6 @@
 //! Channels and their members.
 
+pub(crate) mod contents;
 pub(crate) mod directory;
 pub(crate) mod events;
 pub(crate) mod flags;

@@ -29,6 +29,7 @@ use throng_wire::{Code, DeviceId, UserId};
 use crate::app::extract::{Backend, KEY_PREFIX, SERVICE_PREFIX, access_token, read_body};
 use crate::app::integrations::hash_of;
 use crate::app::{App, finish};
+use crate::channels::contents::Disclosed;
 use crate::media::is_upload;
 use crate::problem::Problem;
 
@@ -121,8 +122,11 @@ async fn run_for_service(
             Err(problem) => problem.into_response(),
         };
         let user = user.or(response.extensions().get::<UserId>().copied()).map(|user| user.to_string());
-        let parameters =
+        let mut parameters =
             json!({ "service": name, "tenant": service.tenant.0, "user": user, "client": client });
+        if let Some(Disclosed(channels)) = response.extensions().get() {
+            parameters["channels"] = json!(channels);
+        }
         app.host.audit(&action, parameters, response.status().as_u16());
         Ok(response)
     })

@@ -14,9 +14,9 @@ use throng_wire::limits::{
 };
 
 use crate::limits::{
-    CHANNEL_VALUE_BYTES_MAX, CHANNEL_VALUE_NAME_BYTES_MAX, CHANNEL_VALUES_MAX, INVITATION_LIFE_MAX,
-    INVITED_PEOPLE_MAX, LOOKUP_MAX, PHOTO_URL_BYTES_MAX, PREFERENCE_NAME_MAX, PREFERENCES_MAX,
-    REPORT_COMMENT_CHARS, SUBJECT_BYTES_MAX, WEBHOOK_HEADERS_MAX, WEBHOOK_NAME_BYTES_MAX,
+    CHANNEL_VALUE_BYTES_MAX, CHANNEL_VALUE_NAME_BYTES_MAX, CHANNEL_VALUES_MAX, CONTENTS_CHANNELS_MAX,
+    INVITATION_LIFE_MAX, INVITED_PEOPLE_MAX, LOOKUP_MAX, PHOTO_URL_BYTES_MAX, PREFERENCE_NAME_MAX,
+    PREFERENCES_MAX, REPORT_COMMENT_CHARS, SUBJECT_BYTES_MAX, WEBHOOK_HEADERS_MAX, WEBHOOK_NAME_BYTES_MAX,
     WEBHOOK_URL_BYTES_MAX,
 };
 
@@ -50,6 +50,7 @@ fn keywords(form: &str) -> Option<Value> {
         "id" => matching(ID),
         "id-but-zero" => except(matching(ID), &UserId::NIL.to_string()),
         "ids-to-find" => list(&format!("({ID}|sub:[^,]+)"), LOOKUP_MAX),
+        "ids-to-read" => list(ID, CONTENTS_CHANNELS_MAX),
         "ids-to-watch" => list(ID, WATCHED_USERS_MAX),
         "device-id" => matching("[0-9a-f]{16}"),
         "event-id" => matching("[0-9a-f]{60}"),

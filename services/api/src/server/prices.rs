@@ -149,6 +149,7 @@ const PRICES: &[(&str, &str, Price)] = &[
     ("GET", "/v1/service/channels", reads(50)),
     ("GET", "/v1/service/channels/{channel}/record", reads(2)),
     ("PUT", "/v1/service/channels/{channel}/record", writes(1)),
+    ("GET", "/v1/service/contents", reads(2)),
     ("GET", "/v1/service/records", reads(10)),
     ("GET", "/v1/service/reports", reads(10)),
     ("DELETE", "/v1/service/reports/{report}", writes(1)),

@@ -30,8 +30,8 @@ use crate::app::extract::{Client, Peer, Verified, read_body};
 use crate::app::options::StaticFiles;
 use crate::app::{App, discovery};
 use crate::channels::{
-    directory, flags, history, inbox, invitations, list, lists, members, mentions, messages, moderation,
-    photo, reactors, readers, sends, settings, threads,
+    contents, directory, flags, history, inbox, invitations, list, lists, members, mentions, messages,
+    moderation, photo, reactors, readers, sends, settings, threads,
 };
 use crate::integrations::webhooks::{incoming, outgoing};
 use crate::integrations::{self, backend, bots, channel_data};
@@ -171,6 +171,7 @@ fn for_programs() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(backend::issue_token))
         .routes(routes!(backend::log_out_user))
         .routes(routes!(backend::list_tenant_channels))
+        .routes(routes!(contents::read_contents))
         .routes(routes!(backend_users::set_profile))
         .routes(routes!(export::export_user))
         .routes(routes!(channel_data::set_channel_record, channel_data::show_channel_record))
