@@ -8,7 +8,7 @@ use throng_wire::frame::{Auth, Fetch, Frame, Freshness, Hello, Op, Publish, Rene
 use throng_wire::{Attempt, AttributesRef, ChannelId, ClientMsgId, Code, Epoch, EventKind, RequestId, Seq};
 
 use super::probe::{Heard, Probe};
-use super::{SHORT_LIFE, Scene, ask};
+use super::{SHORT_LIFE, Scene, ask, each};
 use crate::polls::client::Pending;
 use crate::rig::{self, PATIENCE};
 
@@ -187,8 +187,14 @@ impl Victim {
         open_for
     }
 
-    /// Tries each path this many times, at these addresses in turn.
+    /// Tries each path this many times, spread over these addresses. Many refusals take seconds, so each gets two attempts at once.
     pub(super) fn attack(&self, addresses: &[String], attempts: usize) {
+        each(addresses.iter().chain(addresses).zip(1..), |(address, first)| {
+            self.attack_at(address, (first..=attempts as u64).step_by(2 * addresses.len()));
+        });
+    }
+
+    fn attack_at(&self, address: &str, attempts: impl Iterator<Item = u64>) {
         let token = text(&self.login["access_token"]);
         let channel = self.channel;
         let requests = [
@@ -206,7 +212,7 @@ impl Victim {
             ("GET", "/v1/threads".into(), Value::Null),
             ("DELETE", "/v1/me/photo".into(), Value::Null),
         ];
-        for (attempt, address) in (1..=attempts as u64).zip(addresses.iter().cycle()) {
+        for attempt in attempts {
             let context = format!("{:?} of {}, attempt {attempt}", self.way, self.name);
             for waits in [true, false] {
                 let heard = self.attack_with_frames(address, ClientMsgId(attempt), waits);
