@@ -18,7 +18,7 @@ const FEW: u32 = 10;
 
 pub(super) const EXPORT_ALL: &str = "export-all";
 
-/// How much the user asks for in the large store.
+/// How much work the large store asks for.
 #[derive(Clone, Copy)]
 pub(super) enum Job {
     Same,
@@ -44,7 +44,8 @@ pub(super) static CASES: [Case; 25] = [
     Case { name: "export-channel", job: Tenfold, measure: export_channel },
     Case { name: EXPORT_ALL, job: Tenfold, measure: export_all },
     Case { name: "backup-full", job: Tenfold, measure: backup_full },
-    Case { name: "backup-unchanged", job: Same, measure: backup_unchanged },
+    // It compares every row with the earlier backups, and so checks that those can still be restored. It saves only space.
+    Case { name: "backup-unchanged", job: Tenfold, measure: backup_unchanged },
     Case { name: "verify", job: Tenfold, measure: verify },
     Case { name: "restore", job: Tenfold, measure: restore },
     Case { name: "plan", job: Same, measure: plan },
@@ -61,7 +62,8 @@ pub(super) static CASES: [Case; 25] = [
     Case { name: "send-direct", job: Same, measure: |store| send(store, "direct") },
     Case { name: "send-group", job: Tenfold, measure: |store| send(store, "group") },
     Case { name: "edit", job: Same, measure: edit },
-    Case { name: "start-after-kill", job: Same, measure: start_after_kill },
+    // A start verifies the checksums of the whole search index before the first query uses it.
+    Case { name: "start-after-kill", job: Tenfold, measure: start_after_kill },
 ];
 
 /// Uses another account, because a login can end the oldest one.
