@@ -60,7 +60,7 @@ Check it:
   peers [ARGS]    clients on libraries that none of us wrote (websockets, aioquic, LSQUIC), against a real server
   web             the TypeScript packages: types, tests in Node.js and Chromium, sizes, committed builds
   http [ARGS]     the accounts database on a real PostgreSQL, ACME against Pebble, and Schemathesis against a real
-                  server; --seed N repeats a run
+                  server; --seed N repeats a run, and --one-in 5 is the short form of CI
   media [ARGS]    files with tus-js-client and a real S3 server (needs micromamba); --mib N, --cuts N, --stride N
   phones [ARGS]   notifications through stand-ins for APNs and FCM; --people N
   bindings --check  programs in Kotlin, Python and, if there is a swiftc, Swift chat with the web app (needs root and

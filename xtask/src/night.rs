@@ -6,7 +6,7 @@ use std::time::Instant;
 
 use anyhow::{Context, Result};
 use serde_json::{Value, json};
-use throng_conformance::{autobahn, media, peers, phones, tls};
+use throng_conformance::{autobahn, media, openapi, peers, phones, tls};
 use throng_rig::process::{cargo, output_of};
 use throng_rig::programs::FEATURES;
 use throng_rig::tally::Tally;
@@ -25,6 +25,7 @@ const STEPS: &[Step] = &[
     ("large tests", || runner::run(&["--ignored", "at_night"].map(String::from))),
     ("autobahn", || autobahn::run(&[])),
     ("peers", || peers::run(&[])),
+    ("http", || openapi::run(&[])),
     ("slow line", peers::slow_line),
     ("hidden page", peers::hidden_page),
     ("web over polls", web::over_polls),

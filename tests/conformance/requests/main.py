@@ -1,11 +1,13 @@
 """Sends the valid and invalid requests that Schemathesis makes from the OpenAPI document to a node, with real logins and ids.
 
 It fails if an answer is a 5xx or differs from the document, if an operation never succeeds, or if a request that the schemas allow
-is refused as malformed. Arguments: the database, the seed, the number of random cases, and optionally the ids of some operations.
+is refused as malformed. Arguments: the database, the seed, the number of random cases, a number N, and optionally the ids of some
+operations. One in N operations gets all cases, and each other a few valid ones.
 """
 
 import contextlib
 import gc
+import itertools
 import subprocess
 import sys
 import tempfile
@@ -39,6 +41,9 @@ CHECKS = [
 
 PLACES = [ParameterLocation.PATH, ParameterLocation.QUERY, ParameterLocation.HEADER, ParameterLocation.BODY]
 
+# Valid cases at the bounds of the schemas for an operation that does not get all.
+FEW = 3
+
 # It does not know the content type of tus.
 schemathesis.serializer.alias("application/offset+octet-stream", "application/octet-stream")
 
@@ -62,12 +67,21 @@ def draw(strategy, seed, count):
     return cases
 
 
-def cases_of(operation, seed, count):
-    """Returns the examples of the document, the cases at the bounds of each schema, and random ones."""
+def bounds_of(operation):
+    """Yields the cases at the bounds of each schema."""
     schema = operation.schema
     modes = list(GenerationMode)
+    yield from schema.iter_coverage_cases(operation, generation_modes=modes, generation_config=schema.config.generation)
+
+
+def few_cases_of(operation):
+    return list(itertools.islice((case for case in bounds_of(operation) if case.meta.generation.mode.is_positive), FEW))
+
+
+def cases_of(operation, seed, count):
+    """Returns the examples of the document, the cases at the bounds of each schema, and random ones."""
     cases = [case for example in operation.get_strategies_from_examples() for case in draw(example, seed, 1)]
-    cases += schema.iter_coverage_cases(operation, generation_modes=modes, generation_config=schema.config.generation)
+    cases += bounds_of(operation)
     cases += draw(operation.as_strategy(), seed, count)
     # Invalid cases take much longer to draw, and an operation may have nothing that can be made invalid.
     with contextlib.suppress(hypothesis.errors.Unsatisfiable, SkipTest):
@@ -127,8 +141,6 @@ class Trial:
             if key not in seen:
                 seen.add(key)
                 self.send(with_values(case, parts, lambda name: self.values[name](self.scene)), is_valid)
-        if not self.has_succeeded:
-            self.faults.append(f"It has never succeeded: {dict(self.statuses)}. Give it what it needs in real.py.")
 
     def replaceable(self, case):
         """Returns the places and names of the values for which there are real ones."""
@@ -168,15 +180,20 @@ class Trial:
             self.faults.append(f"The schemas allow what got {response.status_code}: {detail}\n{case.as_curl_command():.2000}")
 
 
-def check(node, seed, count, names):
+def check(node, seed, count, one_in, names):
     """Returns the number of operations that have failed."""
     schema = schemathesis.openapi.from_url(f"http://{node.address}/v1/openapi.json", timeout=PATIENCE)
     session = requests.Session()
     session.trust_env = False
     trials = [Trial(node, session, result.ok()) for result in schema.get_all_operations()]
     trials = sorted((it for it in trials if it.name in names or not names), key=lambda it: it.name == real.LAST)
-    for trial in trials:
-        trial.run(cases_of(trial.operation, seed, count))
+    for place, trial in enumerate(trials):
+        if (seed + place) % one_in:
+            trial.run(few_cases_of(trial.operation))
+        if not trial.has_succeeded:
+            trial.run(cases_of(trial.operation, seed, count))
+        if not trial.has_succeeded:
+            trial.faults.append(f"It has never succeeded: {dict(trial.statuses)}. Give it what it needs in real.py.")
         for fault in trial.faults[:3]:
             print(f"\n{trial.name} ({trial.operation.label}): {fault}", flush=True)
     succeeded = sum(trial.has_succeeded for trial in trials)
@@ -186,7 +203,7 @@ def check(node, seed, count, names):
     return failed
 
 
-def main(database, seed, count, *names):
+def main(database, seed, count, one_in, *names):
     # Schemathesis keeps many objects, which the garbage collector would otherwise scan often.
     gc.set_threshold(100_000)
     elsewhere = stand_in.start()
@@ -199,7 +216,7 @@ def main(database, seed, count, *names):
             node = Node(server.ready["websocket"], token, elsewhere)
             # This waits for the database and the shards.
             Scene(node).seq
-            return 1 if check(node, int(seed), int(count), names) else 0
+            return 1 if check(node, int(seed), int(count), int(one_in), names) else 0
 
 
 if __name__ == "__main__":

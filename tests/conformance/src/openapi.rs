@@ -1,6 +1,7 @@
 //! `./x http`: tests the HTTP interface with a real PostgreSQL, and with the requests and the clients that other programs make
 //! from the OpenAPI document.
 
+use std::num::NonZeroU32;
 use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
@@ -21,15 +22,17 @@ const PACKAGE: &str = "schemathesis==4.32.5";
 const LONGEST: Duration = Duration::from_secs(1_200);
 
 /// Runs the tests that need PostgreSQL, then requests against a node that uses it. `--seed N`
-/// repeats the requests of another run, and `--examples N` sets how many random valid ones each operation gets.
+/// repeats the requests of another run, and `--examples N` sets how many random valid ones each operation gets. With
+/// `--one-in N`, the seed chooses the operations that get all requests, and the others get a few valid ones.
 pub fn run(args: &[String]) -> Result<Tally> {
-    let options = Options::read(args, &["--seed", "--examples"])?;
+    let options = Options::read(args, &["--seed", "--examples", "--one-in"])?;
     let seed = options.get("--seed", seed::get()?)?;
     let examples = options.get("--examples", 6)?;
+    let one_in = options.get("--one-in", NonZeroU32::MIN)?;
     let postgres = Postgres::start()?;
     let mut tally = tests(&postgres, "service")?;
     tally += tests(&postgres, "serve")?;
-    tally += requests(&postgres, seed, examples)?;
+    tally += requests(&postgres, seed, examples, one_in)?;
     tally += crate::generators::run()?;
     Ok(tally)
 }
@@ -46,13 +49,18 @@ fn tests(postgres: &Postgres, target: &str) -> Result<Tally> {
 }
 
 /// Sends valid and invalid requests to every operation. The script starts the node, which must know the port of its OpenID provider.
-fn requests(postgres: &Postgres, seed: u64, examples: u32) -> Result<Tally> {
+fn requests(postgres: &Postgres, seed: u64, examples: u32, one_in: NonZeroU32) -> Result<Tally> {
     let scripts = file::at("tests", Path::canonicalize)?;
     let folder = Folder::new()?;
     println!("seed {seed}");
     let mut command = Command::new(python::environment(&[PACKAGE])?);
     command.arg("-B").arg(scripts.join("conformance/requests/main.py"));
-    command.args([postgres.database("requests")?, seed.to_string(), examples.to_string()]);
+    command.args([
+        postgres.database("requests")?,
+        seed.to_string(),
+        examples.to_string(),
+        one_in.to_string(),
+    ]);
     command.env("THRONG_BIN", THRONG.build()?).env("PYTHONPATH", scripts.join("peers"));
     // The order of sets decides which cases a seed gives.
     command.env("PYTHONHASHSEED", "0");

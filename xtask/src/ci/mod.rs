@@ -52,7 +52,7 @@ const STEPS: &[Step] = &[
     step("load", Wait, &["build"], load::run),
     step("web", WaitWide, &["build"], web::run),
     step("tests", Wait, &["build-tests", "clippy"], checks::all_tests),
-    step("http", Wait, &["build-tests", "clippy"], || openapi::run(&[])),
+    step("http", Wait, &["build-tests", "clippy"], || openapi::run(&["--one-in", "5"].map(str::to_owned))),
     step("ignored", Wait, &["build-tests", "clippy"], checks::ignored_tests),
     step("sim", Compute, &["build", "clippy"], simulator::for_ci),
     step("chaos", Quiet, &["build"], throng_chaos::some),

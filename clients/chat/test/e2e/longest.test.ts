@@ -92,8 +92,10 @@ async function past(tag: string) {
 }
 
 for (const width of [1440, 390]) {
-  scenario(`the longest names and texts fit into every screen at ${width} px`, skip, async () => {
-    const isPhone = width < 720;
+  const isPhone = width < 720;
+  // A phone has the least room. `./x web` and the night also try the laptop.
+  const skipped = process.env.THRONG_CI && !isPhone ? "left to the night" : skip;
+  scenario(`the longest names and texts fit into every screen at ${width} px`, skipped, async () => {
     const { maria, wolf, group, open, code, direct, request, first } = await past(`${width}`);
     const page = await logIn(maria.name, { viewport: { width, height: 844 }, hasTouch: isPhone });
     const go = (hash: string) => page.evaluate((hash) => void (location.hash = hash), hash);
