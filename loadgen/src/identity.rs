@@ -211,6 +211,10 @@ impl Identities {
         self.endpoints.iter().map(|list| name(list[0].scheme)).collect()
     }
 
+    pub(crate) fn is_all_quic(&self) -> bool {
+        self.transports().iter().all(|name| *name == "quic")
+    }
+
     /// URLs of the targets of a transport.
     pub(crate) fn targets(&self, transport: usize) -> String {
         let urls: Vec<_> = self.endpoints[transport].iter().map(ToString::to_string).collect();

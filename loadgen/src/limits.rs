@@ -11,6 +11,14 @@ pub(crate) const SESSIONS_PER_SOURCE: usize = 1000;
 /// longer, the ramp waits for it. With a million established sessions, new ones must not delay the heartbeats.
 pub(crate) const CONNECTING_MAX: usize = 512;
 
+/// Number of QUIC sessions that may be connecting however near the server is. They keep it busy, and delay a heartbeat by about
+/// 10 ms, which is less than the time after which QUIC repeats it.
+pub(crate) const QUIC_CONNECTING_MIN: usize = 32;
+
+/// The first QUIC sessions connect one at a time, to measure the distance: this many, for at most this long.
+pub(crate) const QUIC_ALONE_SESSIONS: usize = 8;
+pub(crate) const QUIC_ALONE_MAX: Duration = Duration::from_secs(1);
+
 /// Number of HTTP calls in flight to one gateway: the PINGs of 10,000 sessions in more than 3 s. With fewer, PINGs
 /// would wait here while a gateway is busy, and it would seem dead. The generator also keeps at most this many idle connections.
 pub(crate) const CALLS_MAX: usize = 4096;

@@ -16,7 +16,10 @@ use crate::exit::{Exit, Failure};
 use crate::fleet::{Fleet, SessionNo};
 use crate::identity::Identities;
 use crate::latency::Latency;
-use crate::limits::{CALLS_MAX, DESCRIPTORS_SPARE, QUIC_SESSION_BYTES_MIN, SESSION_BYTES_MIN};
+use crate::limits::{
+    CALLS_MAX, DESCRIPTORS_SPARE, QUIC_ALONE_MAX, QUIC_ALONE_SESSIONS, QUIC_CONNECTING_MIN,
+    QUIC_SESSION_BYTES_MIN, SESSION_BYTES_MIN,
+};
 use crate::live::Progress;
 use crate::options::Credentials;
 use crate::procfs;
@@ -154,7 +157,7 @@ impl Driver {
         let has_calls = identities.transports().contains(&identities.over_http.0);
         let calls = if has_calls { sessions.min(CALLS_MAX) } else { 0 };
         let needed = (sessions + calls) as u64 + DESCRIPTORS_SPARE;
-        let is_quic = identities.transports().iter().all(|name| *name == "quic");
+        let is_quic = identities.is_all_quic();
         // QUIC sessions share one socket.
         if !is_quic && fleet.capacity() < needed {
             return Err(Failure::preflight(format!(
@@ -201,7 +204,17 @@ impl Driver {
         self.fleet.reserve(sessions);
         let reach = vec![Reach::new(self.connect_timeout.is_some()); self.identities.transports().len()];
         let timeout = self.connect_timeout.unwrap_or(CONNECT_TIMEOUT);
-        let mut ramp = Ramp { task, sessions, start, transport, reach, last_reason: None, is_refused: false };
+        let mut ramp = Ramp {
+            task,
+            sessions,
+            start,
+            transport,
+            reach,
+            connected_at: start,
+            fastest: None,
+            last_reason: None,
+            is_refused: false,
+        };
         let end = self.drive(&mut ramp, timeout)?;
         if let Some((transport, problem)) = ramp.problem(self.fleet.now()).filter(|_| end == End::Over) {
             let open = self.fleet.open();
@@ -417,6 +430,9 @@ struct Ramp<'a> {
     transport: fn(SessionNo) -> usize,
     /// One entry for each transport.
     reach: Vec<Reach>,
+    /// When the latest of the first sessions was established, and the shortest time that one of them took.
+    connected_at: Instant,
+    fastest: Option<Duration>,
     last_reason: Option<String>,
     /// Whether a session was permanently refused.
     is_refused: bool,
@@ -426,6 +442,19 @@ impl Ramp<'_> {
     fn reach(&mut self, session: SessionNo) -> &mut Reach {
         let transport = (self.transport)(session) % self.reach.len();
         &mut self.reach[transport]
+    }
+
+    /// How many sessions may be connecting. QUIC handshakes queue in one socket with the heartbeats, and both sides repeat what is
+    /// late. So there are only as many as the ramp needs at this distance.
+    fn window(&self, driver: &Driver, now: Instant) -> usize {
+        let is_measuring = driver.fleet.open() < QUIC_ALONE_SESSIONS && now < self.start + QUIC_ALONE_MAX;
+        let needed = match self.fastest {
+            _ if !driver.identities.is_all_quic() => usize::MAX,
+            _ if is_measuring => 1,
+            Some(took) => ((took.as_secs_f64() * f64::from(driver.ramp)) as usize).max(QUIC_CONNECTING_MIN),
+            None => usize::MAX,
+        };
+        needed.min(driver.connecting_max)
     }
 
     /// A transport whose targets cannot be used, and the reason.
@@ -438,6 +467,11 @@ impl Task for Ramp<'_> {
     fn event(&mut self, driver: &mut Driver, session: SessionNo, event: ClientEvent) {
         self.reach(session).event(driver.fleet.now(), &event);
         match &event {
+            ClientEvent::Connected(_) if driver.fleet.len() <= QUIC_ALONE_SESSIONS => {
+                let now = driver.fleet.now();
+                let took = now.since(std::mem::replace(&mut self.connected_at, now));
+                self.fastest = Some(self.fastest.map_or(took, |fastest| fastest.min(took)));
+            }
             ClientEvent::Disconnected { reason, .. } => self.last_reason = Some(reason.to_string()),
             ClientEvent::TokenRefused { code, .. } => {
                 self.last_reason = Some(format!("token refused: {code}"));
@@ -456,7 +490,7 @@ impl Task for Ramp<'_> {
         let due = (now.since(self.start).as_secs_f64() * f64::from(driver.ramp)) as usize + 1;
         // Too many connects at once would fill the listener's queue, so there are at most 64 per turn.
         let connecting = driver.fleet.len() - driver.fleet.open();
-        let room = driver.connecting_max.saturating_sub(connecting).min(64);
+        let room = self.window(driver, now).saturating_sub(connecting).min(64);
         for user in driver.fleet.len()..due.min(self.sessions).min(driver.fleet.len() + room) {
             let login = driver.identities.login(user, (self.transport)(user));
             self.reach(user).attempt(now);
