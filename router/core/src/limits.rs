@@ -207,8 +207,9 @@ pub const GATHER_MAX: core::time::Duration = core::time::Duration::from_millis(5
 /// The longest tick of a busy loop, by default.
 pub const COMMIT_DELAY: core::time::Duration = core::time::Duration::from_millis(4);
 
-/// A round waits for the batches of other gateways for at most this part of a tick: half a millisecond by default.
-pub const GATHERS_PER_TICK: u32 = 8;
+/// A round waits for the batches of other gateways for at most this part of a tick, and so does a group commit for the entries of
+/// other leaders: a millisecond by default.
+pub const GATHERS_PER_TICK: u32 = 4;
 
 /// Followers of a busy loop learn of a commit with its next round, or else this many ticks after the last.
 pub const COMMITS_HELD_TICKS: u32 = 2;

@@ -118,7 +118,8 @@ impl<S: StateRead> Router<S> {
                     self.push(shard, Waiter::NoOne, |entry| entry.decisions(&decisions));
                 }
                 if !update.rows.is_empty() {
-                    self.push(shard, Waiter::NoOne, |entry| entry.inbox_update(&update));
+                    let wait = Some(self.rounds.wait_for_round());
+                    self.push_within(shard, wait, Waiter::NoOne, |entry| entry.inbox_update(&update));
                 }
                 let wait = self.rounds.unhurried_wait();
                 for received in received {
@@ -136,7 +137,7 @@ impl<S: StateRead> Router<S> {
                 if !decisions.is_empty() {
                     self.push(shard, Waiter::NoOne, |entry| entry.decisions_stored(&decisions));
                 }
-                let wait = is_plain.then_some(INBOX_TICK);
+                let wait = Some(if is_plain { INBOX_TICK } else { self.rounds.wait_for_round() });
                 let waiter = Waiter::Clear { dest: clear.dest, batch };
                 self.push_within(shard, wait, waiter, |entry| entry.outbox_clear(&clear));
             }

@@ -9,7 +9,7 @@ use throng_wire::ids::{NodeId, UserId};
 use throng_wire::link::GatewayId;
 
 use super::Router;
-use crate::limits::{COMMITS_HELD_TICKS, GATHERS_PER_TICK, ROUND_REQUESTS_MAX, UNHURRIED_WAIT};
+use crate::limits::{COMMITS_HELD_TICKS, GATHER_MAX, GATHERS_PER_TICK, ROUND_REQUESTS_MAX, UNHURRIED_WAIT};
 
 /// Waits until each source that took part lately has made its contribution to a tick. Each source is one bit.
 #[derive(Debug, Default)]
@@ -67,13 +67,28 @@ impl Rounds {
     /// Counts a request that needs an entry or a read index.
     pub(super) fn handle_request(&mut self, now: Instant, gateway: GatewayId, user: UserId) {
         self.tick.handle_input(user.slot().0.into());
-        self.gateways.add(now + self.tick.period() / GATHERS_PER_TICK, gateway.0);
+        self.gateways.add(now + self.gather(), gateway.0);
         self.requests += 1;
     }
 
     /// Records that a leader's round has arrived.
     pub(super) fn handle_entries(&mut self, now: Instant, leader: NodeId) {
-        self.leaders.add(now + self.tick.period() / GATHERS_PER_TICK, leader.0);
+        self.leaders.add(now + self.gather(), leader.0);
+    }
+
+    /// How far apart the contributions to one tick may be.
+    fn gather(&self) -> Duration {
+        self.tick.period() / GATHERS_PER_TICK
+    }
+
+    /// How long commands wait behind an entry in flight. The next round does not, or it would miss the sync of its tick.
+    pub(super) fn wait_behind_entry(&self) -> Duration {
+        if self.tick.period().is_zero() { GATHER_MAX } else { self.tick.period() - self.gather() }
+    }
+
+    /// How long an update of inboxes may wait, so that it shares the next round.
+    pub(super) fn wait_for_round(&self) -> Duration {
+        self.tick.period() + self.gather()
     }
 
     /// Whether several users have made requests lately.
@@ -154,10 +169,10 @@ mod tests {
     }
 
     #[test]
-    fn the_wait_ends_after_half_a_millisecond_or_with_a_full_round() {
+    fn the_wait_ends_after_a_millisecond_or_with_a_full_round() {
         let mut rounds = after(200);
         waits_after(&mut rounds, 0);
-        let until = NOW + Duration::from_micros(500);
+        let until = NOW + Duration::from_millis(1);
         assert_eq!([NOW, until].map(|now| rounds.gathers_until(now)), [Some(until), None]);
         assert_eq!((2..).find(|_| !waits_after(&mut rounds, 0)), Some(ROUND_REQUESTS_MAX));
     }
