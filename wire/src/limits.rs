@@ -332,7 +332,7 @@ pub const PEER_DECISIONS_MAX: usize = 1_000;
 pub const OWN_RUNS_MAX: usize = 64;
 
 /// Members in one list of a Raft group's configuration.
-pub const RAFT_CONF_MEMBERS_MAX: usize = 64;
+pub const RAFT_CONF_MEMBERS_MAX: usize = 255;
 
 const _: () = assert!(PEER_BATCH_MESSAGES_MAX * 16 <= PEER_BATCH_TARGET);
 const _: () = assert!(PEER_BATCH_TARGET * 2 <= PEER_FRAME_MAX);

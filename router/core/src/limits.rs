@@ -142,7 +142,11 @@ pub const NODE_ID_MAX: u64 = throng_storage_core::entry::PeerId::NODE_MAX;
 /// Bytes in a zone name or a certificate name.
 pub const META_NAME_MAX: usize = 128;
 
-const _: () = assert!(2 * META_REPLICAS_MAX <= throng_storage_core::entry::MEMBERS_MAX);
+/// Members of a Raft group before machine version 3 opens. Nodes of older versions cannot store more.
+pub const EARLY_GROUP_MEMBERS_MAX: usize = 15;
+
+const _: () = assert!(2 * META_REPLICAS_MAX <= throng_storage_core::groups::limits::VOTERS_MAX);
+const _: () = assert!(META_NODES_MAX <= 1 + throng_storage_core::entry::MEMBERS_MAX);
 
 /// Largest time stamp: 2⁴⁸ − 1 milliseconds, the year 10889. *Replicated.*
 pub const TS_MAX: u64 = (1 << 48) - 1;

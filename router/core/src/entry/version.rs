@@ -16,7 +16,7 @@ pub const FIRST_VERSION: u8 = 1;
 pub(crate) const RETENTION_VERSION: u8 = 2;
 
 /// The version from which edits, reactions and replies are recorded in runs for pages of messages, a thread keeps its author,
-/// and a sanction against a program searches more ids for its owner.
+/// and a sanction against a program searches more ids for its owner. A cluster can also have more than 15 nodes.
 pub const HISTORY_VERSION: u8 = 3;
 
 /// Versions of the replicated machines that a node supports.

@@ -50,6 +50,7 @@ pub fn next_step(
         .iter()
         .filter(|peer| !is_wanted(peer) && !follows(peer))
         .map(|peer| ConfStep::Remove(*peer))
+        .take(throng_storage_core::groups::limits::CONF_STEPS_MAX)
         .collect();
     if !strays.is_empty() {
         return NextStep::Propose(strays);

@@ -25,9 +25,11 @@ use throng_wire::link::ToGateway;
 use throng_wire::peer::RouterMessage;
 
 use super::{Output, Router};
+use crate::entry::HISTORY_VERSION;
 use crate::fatal::Fatal;
 use crate::limits::{
-    META_ANSWER_MAX, META_EVERY, META_SOON, META_WAITING_MAX, RECONCILE_MOVES_MAX, RECONCILE_SHARDS,
+    EARLY_GROUP_MEMBERS_MAX, META_ANSWER_MAX, META_EVERY, META_SOON, META_WAITING_MAX, RECONCILE_MOVES_MAX,
+    RECONCILE_SHARDS,
 };
 use crate::loops::LoopMessage;
 use crate::machines::Applied;
@@ -319,7 +321,8 @@ impl<S: StateRead> Router<S> {
             let command = MetaCommand::SetState { node, state: NodeState::Active };
             return self.propose_meta(shard, &command, Waiter::Nobody);
         }
-        self.take_step(shard, &voters, &followers, true);
+        let may_add = conf.members().count() < EARLY_GROUP_MEMBERS_MAX || self.allows(HISTORY_VERSION);
+        self.take_step(shard, &voters, &followers, may_add);
     }
 
     /// Updates this node's row if its addresses or versions have changed since it last ran.

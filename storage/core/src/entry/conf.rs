@@ -2,9 +2,11 @@
 
 use super::PeerId;
 
-/// The maximum number of voters and learners together. It applies to each list of a [`Conf`], so a joint
-/// configuration of two groups of this size fits as well.
-pub const MEMBERS_MAX: usize = 15;
+/// The maximum length of each list of a [`Conf`], which is stored in one byte. Every node of a cluster is a voter or a learner
+/// of its metadata group.
+pub const MEMBERS_MAX: usize = 255;
+
+const _: () = assert!(MEMBERS_MAX <= throng_wire::limits::RAFT_CONF_MEMBERS_MAX);
 
 const AUTO_LEAVE: u8 = 1;
 
@@ -145,9 +147,6 @@ impl Conf {
 
 fn decode_list(bytes: &mut &[u8]) -> Result<Vec<u64>, ConfError> {
     let len = usize::from(take(bytes, 1)?[0]);
-    if len > MEMBERS_MAX {
-        return Err(ConfError("too many members"));
-    }
     let ids = take(bytes, 8 * len)?.chunks_exact(8);
     let ids: Vec<u64> = ids.map(|id| u64::from_be_bytes(id.try_into().expect("chunks of 8"))).collect();
     check_list(&ids)?;
@@ -195,7 +194,7 @@ mod tests {
 
     #[test]
     fn encodings_round_trip() {
-        for conf in [Conf::default(), Conf::of_voters([3, 1, 2, 1]), joint()] {
+        for conf in [Conf::default(), Conf::of_voters([3, 1, 2, 1]), Conf::of_voters(1..=255), joint()] {
             let mut written = bytes(&conf);
             assert_eq!(written.len(), conf.encoded_len());
             written.push(0xee);
@@ -231,6 +230,6 @@ mod tests {
             assert!(!conf.is_sound() && joint().is_sound(), "change {i}");
         }
         assert!(Conf::decode(&mut &[2, 0, 0, 0, 0][..]).is_err(), "unknown flags");
-        assert!(Conf::decode(&mut &[0, 16, 0, 0, 0][..]).is_err(), "too many");
+        assert!(!Conf::of_voters(1..=MEMBERS_MAX as u64 + 1).is_sound(), "too many");
     }
 }

@@ -12,7 +12,8 @@
 
 use raft::eraftpb::{ConfChangeSingle, ConfChangeTransition, ConfChangeType, ConfChangeV2};
 
-use crate::entry::{ConfError, MEMBERS_MAX, PeerId};
+use crate::entry::{ConfError, PeerId};
+use crate::groups::limits::CONF_STEPS_MAX;
 
 const VERSION: u8 = 1;
 const HEADER: usize = 2;
@@ -44,7 +45,7 @@ impl Change {
 
 /// Encodes a change.
 pub(super) fn encode(changes: &[Change]) -> Vec<u8> {
-    assert!(changes.len() <= 2 * MEMBERS_MAX, "proposals are limited");
+    assert!(changes.len() <= 2 * CONF_STEPS_MAX, "proposals are limited");
     let mut out = Vec::with_capacity(HEADER + STEP * changes.len());
     out.extend([VERSION, changes.len() as u8]);
     for change in changes {
@@ -62,7 +63,7 @@ pub(super) fn decode(bytes: &[u8]) -> Result<Vec<Change>, ConfError> {
     if version != VERSION {
         return Err(ConfError("a change of an unknown version"));
     }
-    if usize::from(count) > 2 * MEMBERS_MAX || steps.len() != STEP * usize::from(count) {
+    if usize::from(count) > 2 * CONF_STEPS_MAX || steps.len() != STEP * usize::from(count) {
         return Err(ConfError("a change of a wrong length"));
     }
     steps.chunks_exact(STEP).map(decode_step).collect()

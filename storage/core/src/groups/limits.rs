@@ -80,6 +80,9 @@ pub const INDEX_MAX: u64 = 1 << 56;
 /// The maximum number of voters per group. Votes and acknowledgements are counted in small maps.
 pub const VOTERS_MAX: usize = 15;
 
+/// The maximum number of steps in one change of members.
+pub const CONF_STEPS_MAX: usize = 15;
+
 /// How many entries a learner may lack when it is promoted. It catches up on this many within one or two group commits.
 pub const PROMOTE_LAG_MAX: u64 = 4096;
 

@@ -6,7 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use throng_base::{Instant, Rng};
 use throng_router_core::entry::VERSION;
 use throng_router_core::loops::LoopId;
-use throng_router_core::meta::MetaCommand;
+use throng_router_core::meta::{Meta, MetaCommand, NodeState};
+use throng_storage_core::entry::PeerId;
+use throng_wire::ShardId;
 
 use super::node::{FOUNDERS, Node, id_of};
 use super::users::User;
@@ -50,31 +52,63 @@ pub(super) struct Cluster {
 }
 
 impl Cluster {
-    /// Founds a cluster, lets the other nodes join, and spreads the Raft groups over all.
-    pub(super) fn start(shape: Shape) -> Self {
+    /// Founds a cluster of nodes with this machine version, and gives the other nodes time to join.
+    pub(super) fn joined(shape: Shape, version: u8) -> Self {
         let (now, users, work, events, turns, written) = Default::default();
-        let nodes = (0..shape.nodes).map(|number| Node::start(number, shape)).collect();
+        let nodes = (0..shape.nodes).map(|number| Node::start(number, shape, version)).collect();
         let mut cluster = Self { shape, now, rng: Rng::new(1), nodes, users, work, events, turns, written };
         for (node, own) in (0..shape.nodes).flat_map(|node| (0..shape.loops).map(move |own| (node, own))) {
             cluster.wake(Thread::Router(node, LoopId(own)), now);
         }
         cluster.pass(Duration::from_secs(3));
         for id in (FOUNDERS..shape.nodes).map(id_of) {
-            cluster.command(MetaCommand::Register { number: Some(id), node: registration(id, VERSION) }, 2);
-        }
-        cluster.command(MetaCommand::Split { groups: shape.groups }, 7);
-        if shape.nodes > FOUNDERS {
-            cluster.command(MetaCommand::Balance { replicas: 3 }, 120);
+            cluster.command(MetaCommand::Register { number: Some(id), node: registration(id, version) });
         }
         cluster
     }
 
-    /// Sends a command to the metadata group, and gives it some seconds.
-    fn command(&mut self, command: MetaCommand, seconds: u64) {
+    /// A cluster whose Raft groups are spread over all nodes, each with its preferred leader.
+    pub(super) fn start(shape: Shape) -> Self {
+        let mut cluster = Self::joined(shape, VERSION);
+        assert_eq!(cluster.active_nodes(), shape.nodes);
+        cluster.command(MetaCommand::Split { groups: shape.groups });
+        cluster.command(MetaCommand::Balance { replicas: 3 });
+        cluster.pass(Duration::from_secs(5));
+        while !(0..shape.shards()).all(|shard| cluster.is_settled(ShardId(shard))) {
+            assert!(cluster.now < Instant::from_millis(600_000), "the groups do not settle");
+            cluster.pass(Duration::from_secs(1));
+        }
+        cluster
+    }
+
+    pub(super) fn active_nodes(&mut self) -> usize {
+        self.meta().members().filter(|node| node.state == NodeState::Active).count()
+    }
+
+    fn meta(&mut self) -> &Meta {
+        self.nodes[0].routers[0].machines().meta().expect("the first loop has the metadata")
+    }
+
+    fn is_settled(&mut self, shard: ShardId) -> bool {
+        let wanted = self.meta().replicas(shard).to_vec();
+        wanted.iter().any(|id| {
+            let node = &self.nodes[id.0 as usize - 1];
+            let router = &node.routers[node.loops.of_shard(shard).0];
+            let group = router.group_of(shard);
+            let conf = router.groups().conf(group);
+            router.groups().is_serving(group)
+                && router.groups().preferred_leader(group) == Some(*id)
+                && conf.members().count() == wanted.len()
+                && conf.members().all(|peer| wanted.contains(&PeerId(peer).node()))
+        })
+    }
+
+    /// Sends a command to the metadata group, and gives it a second.
+    fn command(&mut self, command: MetaCommand) {
         self.ask_router(Duration::ZERO, (0, LoopId::FIRST), move |router, now| {
             router.handle_meta(now, 0, &command)
         });
-        self.pass(Duration::from_secs(seconds));
+        self.pass(Duration::from_secs(1));
     }
 
     pub(super) fn after(&mut self, delay: Duration, event: impl FnOnce(&mut Self) + 'static) {

@@ -14,6 +14,7 @@ mod users;
 
 use core::time::Duration;
 
+use throng_router_core::entry::HISTORY_VERSION;
 use throng_wire::link::GatewayId;
 
 use cluster::Cluster;
@@ -110,6 +111,12 @@ fn the_cost_of_a_message_in_a_busy_cluster() {
 fn the_cost_of_a_message_with_four_loops() {
     let shape = Shape { loops: 4, groups: 16, online: 1_000, profile: Profile::Direct, ..SMALL };
     compare(count(shape, 5_000, 1), [1.0; 6]);
+}
+
+#[test]
+fn a_sixteenth_node_becomes_active_unless_older_nodes_could_not_store_it() {
+    let active = |version| Cluster::joined(Shape { nodes: 17, ..SMALL }, version).active_nodes();
+    assert_eq!([HISTORY_VERSION - 1, HISTORY_VERSION].map(active), [15, 17]);
 }
 
 #[test]

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use throng_base::{Instant, Key, Tick};
 use throng_gateway_core::{Gateway, GatewayConfig};
-use throng_router_core::entry::VERSION;
 use throng_router_core::limits::COMMIT_DELAY;
 use throng_router_core::loops::{LoopId, Loops, SharedTokens};
 use throng_router_core::{Applied, Origin, Recovered, Router, RouterConfig, ViewId, recover};
@@ -44,7 +43,7 @@ pub(super) fn id_of(node: usize) -> NodeId {
 }
 
 impl Node {
-    pub(super) fn start(number: usize, shape: Shape) -> Self {
+    pub(super) fn start(number: usize, shape: Shape, version: u8) -> Self {
         let id = id_of(number);
         let now = Instant::ZERO;
         let shards = shape.shards();
@@ -62,9 +61,9 @@ impl Node {
         let mut config = RouterConfig::new(id, shards, Epoch(1), [0; 16]);
         config.memory.object_bytes = 6 << 20;
         config.loop_count = shape.loops;
-        config.me = Some(registration(id, VERSION));
+        config.me = Some(registration(id, version));
         if origin == Origin::Founder {
-            config.founders = founders.clone().map(|id| (id, registration(id, VERSION))).collect();
+            config.founders = founders.clone().map(|id| (id, registration(id, version))).collect();
         }
         let router = |own_loop: LoopId| {
             let seed = id.0 | ((own_loop.0 as u64) << 32);

@@ -180,7 +180,7 @@ impl Group {
     fn changes(&self, steps: &[ConfStep]) -> Result<Vec<Change>, ProposeConfError> {
         let refused = |why| Err(ProposeConfError::Refused(why));
         let conf = self.members.conf();
-        if steps.is_empty() || steps.len() > MEMBERS_MAX {
+        if steps.is_empty() || steps.len() > limits::CONF_STEPS_MAX {
             return refused("a change has 1 to 15 steps");
         }
         let mut next = conf.clone();
@@ -203,7 +203,7 @@ impl Group {
         if next.voters.is_empty() {
             return refused("no voter would be left");
         }
-        if next.voters.len() + next.learners.len() > MEMBERS_MAX {
+        if next.voters.len() > limits::VOTERS_MAX || next.learners.len() > MEMBERS_MAX {
             return refused("too many members");
         }
         Ok(changes)
