@@ -99,12 +99,12 @@ fn compare(counts: [f64; 6], recorded: [f64; 6]) {
 
 #[test]
 fn the_cost_of_a_message_in_a_quiet_cluster() {
-    check(100, [27.6, 14.6, 3.57, 11.0, 27.6, 2_350.0]);
+    check(100, [26.7, 14.1, 3.45, 13.0, 22.8, 2_270.0]);
 }
 
 #[test]
 fn the_cost_of_a_message_in_a_busy_cluster() {
-    check(3_000, [4.50, 3.51, 0.63, 8.25, 16.3, 12_900.0]);
+    check(3_000, [3.67, 2.34, 0.33, 9.21, 14.1, 4_660.0]);
 }
 
 #[test]
