@@ -87,7 +87,7 @@ fn guessed_passwords_show_in_the_log_the_metrics_and_the_page() {
     assert_eq!(alice.ask("GET", &format!("/v1/channels/{}", "ab".repeat(16)), None).0, 404);
     assert_eq!(alice.ask("POST", "/v1/logout", None).0, 204);
 
-    wait("the page shows the alert", || has_alert().then_some(()));
+    rig::wait_for_page("the page shows the alert", || has_alert().then_some(()));
     let logins = |outcome: &str| metric(&node, &format!("throng_logins_total{{outcome=\"{outcome}\"}}"));
     assert_eq!(logins("wrong") + logins("throttled"), GUESSES);
     assert_eq!(metric(&node, "throng_http_requests_total{status=\"429\"}"), logins("throttled"));

@@ -19,7 +19,7 @@ static HAVE_MOVED: AtomicBool = AtomicBool::new(false);
 async fn talk(client: &Client, channel: ChannelId) {
     while !HAVE_MOVED.load(Ordering::Relaxed) {
         client.publish(channel, "more").await.expect("stored");
-        tokio::time::sleep(Duration::from_millis(100)).await;
+        tokio::time::sleep(Duration::from_millis(400)).await;
     }
     client.publish(channel, "last").await.expect("stored");
 }

@@ -17,7 +17,7 @@ fn a_dead_node_is_replaced_once_there_is_room_and_no_drain_and_can_return() {
     };
     let chat = |action, node: &Node| rig::command(action, "alice", "bob", &node.websocket(), dir.path());
     let await_event = |words: &str| {
-        wait(words, || rig::get(&second.ops(), "/overview").body.find(words));
+        rig::wait_for_page(words, || rig::get(&second.ops(), "/overview").body.find(words));
         assert_eq!(client::cluster(second.ready.ops).expect("it answers").shards_of(1), 4);
     };
     assert_eq!(rig::run(chat("send", &first).arg("before")).code, Some(0));

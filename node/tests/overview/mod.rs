@@ -23,7 +23,7 @@ fn overview(node: &Node, minutes: u64) -> Value {
 /// Waits for an overview of the last 5 minutes that meets a condition.
 fn wait_for(node: &Node, what: &str, holds: impl Fn(&Value) -> bool) -> Value {
     let mut last = Value::Null;
-    rig::wait(what, || {
+    rig::wait_for_page(what, || {
         let overview = overview(node, 5);
         if overview["diagnosis"]["headline"] != last {
             last = overview["diagnosis"]["headline"].clone();

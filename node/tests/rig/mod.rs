@@ -7,6 +7,8 @@ use std::net::TcpStream;
 use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::thread;
+use std::time::Duration;
 
 use crc32c::crc32c;
 use serde_json::Value;
@@ -31,6 +33,17 @@ pub(crate) struct Said {
 #[track_caller]
 pub(crate) fn wait<T>(what: &str, ask: impl FnMut() -> Option<T>) -> T {
     wait_for(what, PATIENCE, ask).expect("in time")
+}
+
+/// Like [`wait`], for the operations page. Each request for it makes all nodes work, so it pauses for longer.
+#[track_caller]
+pub(crate) fn wait_for_page<T>(what: &str, mut ask: impl FnMut() -> Option<T>) -> T {
+    wait(what, || {
+        ask().or_else(|| {
+            thread::sleep(Duration::from_millis(200));
+            None
+        })
+    })
 }
 
 /// Runs a command and waits for it to exit.
@@ -182,7 +195,7 @@ impl Node {
     /// Waits until the operations page has a headline or a reason with these words.
     #[track_caller]
     pub(crate) fn await_headline(&self, words: &str) {
-        wait(words, || {
+        wait_for_page(words, || {
             let page: Value = http::poll(self.ops(), "/overview")?;
             let diagnosis = &page["diagnosis"];
             format!("{} {}", diagnosis["headline"], diagnosis["reason"]).find(words)
@@ -192,7 +205,9 @@ impl Node {
     /// Waits until the answer of the operations page about room has these words.
     #[track_caller]
     pub(crate) fn await_room(&self, words: &str) {
-        wait(words, || http::poll::<Value>(self.ops(), "/overview")?["room"]["answer"].as_str()?.find(words));
+        wait_for_page(words, || {
+            http::poll::<Value>(self.ops(), "/overview")?["room"]["answer"].as_str()?.find(words)
+        });
     }
 
     /// Waits until a component of this node works.
