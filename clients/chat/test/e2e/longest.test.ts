@@ -102,7 +102,7 @@ for (const width of [1440, 390]) {
     const dialog = page.getByRole("dialog").last();
     const look = async (name: string, text: string | RegExp, within = page.locator("body")) => {
       await within.getByText(text).filter({ visible: true }).first().waitFor();
-      await inspect(page, `longest-${width}-${name}`);
+      await inspect(page, `longest-${width}-${name}`, { isTour: true });
     };
     const lookAndClose = async (name: string, text: string | RegExp) => {
       await look(name, text, dialog);

@@ -18,8 +18,10 @@ const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.mi
 /** Where to put screenshots, if anywhere. */
 const SHOTS = process.env.THRONG_SHOTS;
 
+const IS_CI = !!process.env.THRONG_CI;
+
 /** CI leaves the contrast of the dark theme to `./x web` and the night. */
-const THEMES = process.env.THRONG_CI ? (["light"] as const) : (["light", "dark"] as const);
+const THEMES = IS_CI ? (["light"] as const) : (["light", "dark"] as const);
 
 const FAILED = /Failed to load resource|WebSocket connection|Failed to establish a connection to https:\S+\/v1\/wt/;
 
@@ -69,11 +71,15 @@ export async function hasValue(field: Locator, expected: string): Promise<void> 
   );
 }
 
-/** Looks at a page in each theme: everything fits and is accessible. Takes a screenshot of each if they are wanted. */
-export async function inspect(page: Page, name: string): Promise<void> {
+/**
+ * Looks at a page in each theme: everything fits and is accessible. Takes a screenshot of each if they are wanted.
+ * axe-core takes about a second for a page, so CI runs it only on the tour of all screens.
+ */
+export async function inspect(page: Page, name: string, { isTour = false } = {}): Promise<void> {
   for (const colorScheme of THEMES) {
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
     if (SHOTS) await page.screenshot({ path: `${SHOTS}/${name}-${colorScheme}.png` });
+    if (IS_CI && !isTour) continue;
     assert.deepEqual(await violations(page, colorScheme === "dark"), [], `${name}, ${colorScheme}`);
   }
   await page.emulateMedia({ colorScheme: "light" });
