@@ -14,7 +14,8 @@ const DAY_SECONDS: f64 = 86_400.0;
 /// How often a plan is calculated again with the costs for its number of nodes. Two or three times are usual.
 const CORRECTIONS_MAX: usize = 10;
 
-/// Cores that a node can use for each router loop, unless the search saw more. The loops take about half of its CPU time.
+/// Cores that a node can use for each router loop, unless the search saw more. The loops take about half of the CPU time of
+/// a message. Merges and searches come on top, because other threads do them.
 const CORES_PER_LOOP: f64 = 2.0;
 
 /// Factor on the CPU time of a node with more than one loop, for the messages between them. This is an allowance.
@@ -39,10 +40,10 @@ const QUERIES_PER_MESSAGE: f64 = 0.01;
 /// The write buffers of a small node when they are full.
 const WRITE_BUFFERS_BYTES: f64 = (144 << 20) as f64;
 
-/// They and the first level grow by a step for this much memory and cache, if the loops' rate of writes allows (decision 0029).
+/// They and the first level grow by a step for this much memory and cache, if the cores' rate of writes allows (decision 0029).
 const SCALE_STEP_BYTES: f64 = 4e9;
 const SCALE_STEP_CACHE_BYTES: f64 = (768 << 20) as f64;
-const SCALE_STEPS_PER_LOOP: f64 = 3.57;
+const SCALE_STEPS_PER_CORE: f64 = 3.57;
 const SCALE_MAX: f64 = 16.0;
 
 /// The speed of a snapshot or a backup. This is an assumption.
@@ -125,7 +126,7 @@ impl Inputs {
 
     fn buffer_scale(&self) -> f64 {
         let by_memory = (self.memory_bytes / SCALE_STEP_BYTES).min(self.cache_bytes / SCALE_STEP_CACHE_BYTES);
-        by_memory.min(self.loops * SCALE_STEPS_PER_LOOP).floor().clamp(1.0, SCALE_MAX)
+        by_memory.min(self.cores * SCALE_STEPS_PER_CORE).floor().clamp(1.0, SCALE_MAX)
     }
 
     /// How often merges write each flushed byte in a state of this size.
@@ -133,9 +134,9 @@ impl Inputs {
         REWRITES_PER_LEVEL * (1.0 + (state_bytes / FIRST_LEVEL_BYTES / self.buffer_scale()).max(1.0).log10())
     }
 
-    /// Measured nodes with more than two cores had several loops already.
+    /// Measured nodes with more than three cores had several loops already.
     fn loops_cost(&self) -> f64 {
-        if self.loops > 1.0 && self.cluster.cores <= 2 { LOOPS_COST } else { 1.0 }
+        if self.loops > 1.0 && self.cluster.cores <= 3 { LOOPS_COST } else { 1.0 }
     }
 }
 
@@ -175,6 +176,8 @@ pub(super) struct Plan {
     pub(super) gateways: f64,
     /// CPU time of a message on all nodes together, in seconds.
     cost: f64,
+    /// The same without merges, searches and indexing.
+    foreground_cost: f64,
     pub(super) lines: Vec<Line>,
 }
 
@@ -267,6 +270,7 @@ impl Plan {
         let measured_us = inputs.costs.cpu_seconds_per_message * 1e6;
         let formula = "{} µs measured × {} for the mix × {} for nodes × {} for replicas × {} for loops";
         self.charge("a message", formula, &[measured_us, mix, spread, copies, inputs.loops_cost()]);
+        self.foreground_cost = self.cost;
 
         // A measured node with a smaller scale has merged more than this, so the error is on the safe side.
         let measured = inputs.rewrites(inputs.costs.state_bytes_per_node.unwrap_or(0.0));
@@ -304,9 +308,11 @@ impl Plan {
         self.note("CPU", cores(self.cores), "{}/s × {} µs + {} for connections", &numbers);
 
         let seen = inputs.cores_in_use();
-        self.usable_cores = inputs.cores.min(seen.max(inputs.loops * CORES_PER_LOOP));
-        let numbers = [inputs.cores, inputs.loops, CORES_PER_LOOP, seen].map(number);
-        let formula = "min({} cores, max({} router loops × {}, {} seen in use))";
+        let background = self.cost / self.foreground_cost;
+        self.usable_cores = inputs.cores.min(seen.max(inputs.loops * CORES_PER_LOOP * background));
+        let numbers = [inputs.cores, inputs.loops, CORES_PER_LOOP, background, seen].map(number);
+        let formula =
+            "min({} cores, max({} router loops × {} × {} with merges and searches, {} seen in use))";
         self.note("usable cores", number(self.usable_cores), formula, &numbers);
 
         let nodes = (self.cores / (self.usable_cores * (1.0 - inputs.headroom))).ceil();

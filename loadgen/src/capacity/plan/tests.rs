@@ -107,6 +107,7 @@ fn search_deeper_merges_and_requests_to_s3_count() {
     let value = |name| &*plan.lines.iter().find(|line| line.name == name).expect("shown").value;
     assert_eq!(["its merges", "its searches", "its indexing"].map(value), ["285 µs", "100 µs", "39 µs"]);
     assert_eq!(["CPU", "disk per node", "requests to S3"].map(value), ["0.644 cores", "417 GB", "400/s"]);
+    assert_eq!(value("usable cores"), "6.24", "the loop does half of 200 µs, and nothing of the other 424");
 }
 
 #[test]
