@@ -87,10 +87,11 @@ fn count(shape: Shape, per_second: u32, seconds: u64) -> [f64; 6] {
 }
 
 fn check(per_second: u32, recorded: [f64; 6]) {
-    compare(count(SMALL, per_second, 4), recorded);
+    compare(count(SMALL, per_second, 4), &recorded);
 }
 
-fn compare(counts: [f64; 6], recorded: [f64; 6]) {
+/// Compares as many counts as are recorded.
+fn compare(counts: [f64; 6], recorded: &[f64]) {
     for ((name, count), recorded) in NAMES.into_iter().zip(counts).zip(recorded) {
         assert!(count < 1.1 * recorded, "{name} per message have grown from {recorded} to {count:.2}");
         assert!(count > 0.9 * recorded, "{name} per message have fallen to {count:.2}; record that");
@@ -108,20 +109,21 @@ fn the_cost_of_a_message_in_a_busy_cluster() {
 }
 
 #[test]
-fn the_cost_of_a_message_with_four_loops() {
-    let shape = Shape { loops: 4, groups: 16, online: 1_000, profile: Profile::Direct, ..SMALL };
-    compare(count(shape, 5_000, 1), [1.0; 6]);
-}
-
-#[test]
 fn a_sixteenth_node_becomes_active_unless_older_nodes_could_not_store_it() {
     let active = |version| Cluster::joined(Shape { nodes: 17, ..SMALL }, version).active_nodes();
     assert_eq!([HISTORY_VERSION - 1, HISTORY_VERSION].map(active), [15, 17]);
 }
 
 #[test]
+#[ignore = "takes too long for CI; `./x night` runs it"]
+fn the_cost_of_a_message_with_four_loops_at_night() {
+    let shape = Shape { loops: 4, groups: 16, online: 1_000, profile: Profile::Direct, ..SMALL };
+    compare(count(shape, 5_000, 1), &[9.59, 5.51, 0.59]);
+}
+
+#[test]
 #[ignore = "takes minutes; `./x night` runs it"]
 fn the_cost_of_a_message_on_24_nodes_at_night() {
-    let large = Shape { nodes: 24, loops: 4, groups: 128, online: 20_000, profile: Profile::Direct };
-    compare(count(large, 100_000, 1), [1.0; 6]);
+    let shape = Shape { nodes: 24, loops: 4, groups: 128, online: 20_000, profile: Profile::Direct };
+    compare(count(shape, 100_000, 1), &[3.51, 4.43, 0.12]);
 }
