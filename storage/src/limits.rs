@@ -74,7 +74,7 @@ pub const FLUSH_QUEUE_MAX: usize = 96 * store::LOOPS_MAX;
 /// Batches are flushed together once they reach this size. This makes one large SST file instead of many small ones.
 /// Each file costs three syncs and, when it is merged with a whole level, many times its own size in compaction.
 ///
-/// It is scaled as far as the state fills the scaled first level, so a flush has at most an eighth of a larger state.
+/// It grows only while the state fills the scaled first level, so a flush has at most an eighth of a larger state.
 pub const FLUSH_BYTES: usize = 32 << 20;
 
 /// Batches are also flushed once the oldest is this old. This limits how much a restart has to replay; no data is at

@@ -74,8 +74,8 @@ impl OpenOptions {
         }
     }
 
-    /// Enlarges the write buffers, the first level and the log's budget, as far as the free space and the rate of background
-    /// writes allow.
+    /// Enlarges the write buffers, the first level and the log's budget. The free space and the rate of background writes
+    /// limit the scale.
     pub fn scale_up(&mut self, wanted: BufferScale, free_bytes: u64) {
         // Later batches are not visible to reads until a flush has ended.
         let rate = self.state.background_bytes_per_second.unwrap_or(u64::MAX);

@@ -19,7 +19,7 @@ pub(super) const P99: &str = "delivery p99, ms";
 
 const SYSTEMS: [&str; 3] = ["Throng", "baseline", "JetStream"];
 
-/// What a figure of a load should be, next to that of another system.
+/// A bar for one figure of a load, relative to another system.
 struct Target {
     load: &'static str,
     figure: &'static str,
