@@ -12,9 +12,9 @@ const WINDOW: Duration = Duration::from_millis(100);
 const INPUTS_PER_MS: u128 = 400;
 const PERIOD_MIN_MS: u128 = 2;
 
-/// A loop ticks only if a window has set this many of 64 bits, which takes about 30 senders. A few clients that wait for their
-/// answers would only become slower.
-const SENDER_BITS_MIN: u32 = 24;
+/// A loop begins to tick if a window has set this many of 64 bits, which takes about 30 senders, and ends below the second number.
+/// A few clients that wait for their answers would only become slower.
+const SENDER_BITS_MIN: [u32; 2] = [24, 16];
 
 /// With this many senders in a window, the next input is probably less than a window away.
 const SHARED_SENDERS: u32 = 3;
@@ -64,7 +64,8 @@ impl Tick {
             let senders = self.senders.count_ones();
             let ms =
                 u128::from(self.inputs) * self.loops as u128 * 1_000 / elapsed.as_millis() / INPUTS_PER_MS;
-            let is_busy = senders >= SENDER_BITS_MIN && ms >= PERIOD_MIN_MS;
+            let senders_min = SENDER_BITS_MIN[usize::from(!self.period.is_zero())];
+            let is_busy = senders >= senders_min && ms >= PERIOD_MIN_MS;
             let period =
                 Duration::from_millis(if is_busy { 1 << ms.ilog2() } else { 0 }).min(self.period_max);
             *self = Self {
@@ -99,6 +100,17 @@ mod tests {
         assert_eq!([0, 1, 10].map(|most| period_ms((most, 1), 50, 3_500)), [0, 1, 8]);
         assert_eq!([1, 2, 4].map(|loops| period_ms((4, loops), 50, 450)), [0, 2, 4]);
         assert_eq!(period_ms((4, 1), 10, 50_000), 0);
+    }
+
+    #[test]
+    fn a_tick_continues_with_fewer_senders_than_it_needs_to_begin() {
+        let mut tick = Tick::new(Duration::from_millis(4), 1);
+        let periods = [(0, 20), (1, 30), (2, 20), (3, 10)].map(|(window, senders)| {
+            (0..200).for_each(|input| tick.handle_input(input % senders));
+            tick.end_turn(Instant::from_millis(100 * (window + 1)));
+            tick.period().as_millis()
+        });
+        assert_eq!(periods, [0, 4, 4, 0]);
     }
 
     #[test]

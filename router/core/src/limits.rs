@@ -204,9 +204,9 @@ pub const LEADER_CHANGE_MAX: core::time::Duration = core::time::Duration::from_s
 /// Delay before another attempt, if a Raft group had no room or no node is known for a shard.
 pub const RETRY: core::time::Duration = core::time::Duration::from_millis(5);
 
-/// How long commands may wait to be batched while an entry of their group is in flight: slightly longer than a commit
-/// on a loaded local disk, and short compared with a commit between sites. A large entry does not wait.
-pub const GATHER_MAX: core::time::Duration = core::time::Duration::from_millis(5);
+/// How long commands may wait to be batched while an entry of their group is in flight. A cluster that is too busy to commit
+/// within a tick then has a round at every second one. It is short compared with a commit between sites. A large entry does not wait.
+pub const GATHER_MAX: core::time::Duration = core::time::Duration::from_millis(7);
 
 /// The longest tick of a busy loop, by default.
 pub const COMMIT_DELAY: core::time::Duration = core::time::Duration::from_millis(4);

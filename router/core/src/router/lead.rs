@@ -64,8 +64,7 @@ impl<S: StateRead> Router<S> {
             let payload = write_parts(parts.iter().map(|(shard, part)| (*shard, &part.payload)));
             match self.groups.propose(now, group, payload.clone()) {
                 Ok(id) => {
-                    let gathers_until = now + self.rounds.wait_behind_entry();
-                    self.proposals(group).proposed(now, gathers_until, id, parts);
+                    self.proposals(group).proposed(now, id, parts);
                     let loaded = self.prefetch(group, &payload);
                     self.stop_on_error(loaded);
                 }

@@ -22,8 +22,6 @@ pub(super) struct Proposal {
     pub(super) waiters: Vec<Vec<Waiter>>,
     /// When it was proposed.
     pub(super) at: Instant,
-    /// Until then, later commands wait for it to be applied.
-    gathers_until: Instant,
     /// The group commit that writes it to this node's log, once it is handed out.
     pub(super) persist: Option<PersistToken>,
 }
@@ -50,7 +48,7 @@ impl Proposals {
         if self.proposed.len() >= limits::PROPOSALS_INFLIGHT_MAX || self.is_splitting() {
             return None;
         }
-        let gathers_until = self.proposed.back().map_or(Instant::ZERO, |last| last.gathers_until);
+        let gathers_until = self.proposed.back().map_or(Instant::ZERO, |last| last.at + limits::GATHER_MAX);
         self.listed.iter().filter_map(|shard| queues[shard.0 as usize].due(gathers_until)).min()
     }
 
@@ -89,16 +87,10 @@ impl Proposals {
         });
     }
 
-    /// Records that an entry was proposed. Later commands wait for it until `gathers_until`.
-    pub(super) fn proposed(
-        &mut self,
-        now: Instant,
-        gathers_until: Instant,
-        id: ProposalId,
-        parts: Vec<(ShardId, Sealed)>,
-    ) {
+    /// Records that an entry was proposed.
+    pub(super) fn proposed(&mut self, now: Instant, id: ProposalId, parts: Vec<(ShardId, Sealed)>) {
         let waiters = parts.into_iter().map(|(_, part)| part.waiters).collect();
-        self.proposed.push_back(Proposal { id, waiters, at: now, gathers_until, persist: None });
+        self.proposed.push_back(Proposal { id, waiters, at: now, persist: None });
     }
 
     /// Records that a group commit was handed out that contains everything proposed so far.
@@ -162,7 +154,7 @@ mod tests {
             let id = ProposalId(self.next);
             let commands = parts.iter().map(|(_, part)| part.waiters.len()).sum();
             self.next += 1;
-            self.group.proposed(self.now, self.now + limits::GATHER_MAX, id, parts);
+            self.group.proposed(self.now, id, parts);
             Some((id, commands))
         }
 

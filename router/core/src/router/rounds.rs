@@ -9,7 +9,7 @@ use throng_wire::ids::{NodeId, UserId};
 use throng_wire::link::GatewayId;
 
 use super::Router;
-use crate::limits::{COMMITS_HELD_TICKS, GATHER_MAX, GATHERS_PER_TICK, ROUND_REQUESTS_MAX, UNHURRIED_WAIT};
+use crate::limits::{COMMITS_HELD_TICKS, GATHERS_PER_TICK, ROUND_REQUESTS_MAX, UNHURRIED_WAIT};
 
 /// Waits until each source that took part lately has made its contribution to a tick. Each source is one bit.
 #[derive(Debug, Default)]
@@ -79,11 +79,6 @@ impl Rounds {
     /// How far apart the contributions to one tick may be.
     fn gather(&self) -> Duration {
         self.tick.period() / GATHERS_PER_TICK
-    }
-
-    /// How long commands wait behind an entry in flight. The next round does not, or it would miss the sync of its tick.
-    pub(super) fn wait_behind_entry(&self) -> Duration {
-        if self.tick.period().is_zero() { GATHER_MAX } else { self.tick.period() - self.gather() }
     }
 
     /// How long an update of inboxes may wait, so that it shares the next round.

@@ -59,7 +59,7 @@ impl<S: StateRead> Router<S> {
             && self.groups.may_split(group, awaited)
             && let Ok(id) = self.groups.propose(self.now, group, write_split(meta.layout().width))
         {
-            self.proposals[group.0 as usize].proposed(self.now, self.now, id, Vec::new());
+            self.proposals[group.0 as usize].proposed(self.now, id, Vec::new());
         }
         self.proposals(group).is_splitting()
     }
