@@ -157,8 +157,15 @@ impl LimitsSection {
         Ok((limit, Caches { blocks, ..caches }))
     }
 
-    fn clients(&self, profile: Profile, allowances: AllowancesSection, proxies: Proxies) -> ClientLimits {
+    fn clients(
+        &self,
+        profile: Profile,
+        allowances: AllowancesSection,
+        proxies: Proxies,
+        cores: usize,
+    ) -> ClientLimits {
         ClientLimits {
+            cores: cores as u32,
             allowances,
             profile,
             connects_per_second: self.connects_per_second,
@@ -373,7 +380,12 @@ impl Config {
             http_idle: file.limits.http_idle_ms.map_or(IDLE_DEFAULT, |ms| Duration::from_millis(ms.into())),
             background_bytes_per_second: file.limits.background_bytes_per_second(loops.cores),
             merge_cpu_percent: file.limits.merge_cpu_percent(loops.cores),
-            clients: file.limits.clients(profile, file.allowances.resolve(limits_people)?, proxies),
+            clients: file.limits.clients(
+                profile,
+                file.allowances.resolve(limits_people)?,
+                proxies,
+                loops.cores,
+            ),
             discovery: file.discovery.resolve(args)?,
             memory,
             caches,

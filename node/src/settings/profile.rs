@@ -30,6 +30,8 @@ pub(crate) struct ClientLimits {
     pub(crate) origins: Option<Vec<String>>,
     /// Proxies that are trusted to report the address of a client.
     pub(crate) proxies: Proxies,
+    /// The strict defaults grow with these, however many loops share them.
+    pub(super) cores: u32,
 }
 
 impl Profile {
@@ -69,7 +71,7 @@ impl ClientLimits {
             Profile::Open => {
                 GatewayConfig { unauthenticated_per_ip: sessions_max, ..GatewayConfig::default() }
             }
-            Profile::Strict => GatewayConfig::strict(),
+            Profile::Strict => strict_for(self.cores.div_ceil(loops.max(1))),
         };
         machine.sessions_max = sessions_max;
         machine.allowances = self.allowances.of_person();
@@ -116,6 +118,18 @@ impl ClientLimits {
     }
 }
 
+/// Returns the strict limits for a loop that does the work of this many cores.
+fn strict_for(cores: u32) -> GatewayConfig {
+    let one = GatewayConfig::strict();
+    let scaled = |rate: Rate| Rate { per_second: rate.per_second * cores, burst: rate.burst * cores };
+    GatewayConfig {
+        unauthenticated_per_ip: one.unauthenticated_per_ip * cores,
+        connects: one.connects.map(scaled),
+        connects_per_ip: one.connects_per_ip.map(scaled),
+        ..one
+    }
+}
+
 /// Returns the maximum number of sessions that have not authenticated yet: one in 50, but enough that clients
 /// connecting at the permitted rate do not evict each other before they can send their tokens.
 fn strangers_max(sessions_max: u32, connects: Option<Rate>) -> u32 {
@@ -149,7 +163,18 @@ mod tests {
             connects_per_second,
             origins: None,
             proxies: Proxies::default(),
+            cores: 2,
         }
+    }
+
+    #[test]
+    fn fewer_loops_admit_as_many_clients_from_one_address() {
+        let totals = [1, 2].map(|loops| {
+            let one = strict(None).of_loop(1_000_000, loops);
+            let bursts = [one.connects, one.connects_per_ip].map(|rate| rate.map(|rate| rate.burst * loops));
+            (one.check(), one.unauthenticated_per_ip * loops, bursts)
+        });
+        assert_eq!(totals, [(); 2].map(|()| (Ok(()), 40, [Some(6_000), Some(200)])));
     }
 
     #[test]
