@@ -79,8 +79,21 @@ want_postgres() {
         want postgresql "tests the database of accounts" postgresql
 }
 
-want_npm() {
-    has npm || want npm "builds the web client, and installs Bun, which has an independent QUIC implementation"
+# Debian's Node.js is too old, so the user installs it.
+need_node() {
+    local least=26 version problem
+    version=$(node --version 2>/dev/null) || true
+    if ! [[ $version =~ ^v([0-9]+) ]]; then
+        problem="none is installed"
+    elif ((BASH_REMATCH[1] < least)); then
+        problem="you have $version"
+    elif ! has npm; then
+        problem="npm is missing"
+    else
+        return 0
+    fi
+    give_up "this needs Node.js $least or later with npm, but $problem; install it from here, then run ./x again:" \
+        "https://nodejs.org/en/download"
 }
 
 want_namespaces() {
@@ -103,7 +116,7 @@ want_chaos() {
 want_guides() {
     want_python
     want_postgres
-    want_npm
+    need_node
     want_chaos
     has curl || want curl "sends the requests of the guides"
     has jq || want jq "reads JSON, in the guide to polls"
@@ -123,13 +136,13 @@ want_prometheus() {
 
 want_http() {
     want_python
-    want_npm
+    need_node
     want_postgres
     has pebble-challtestsrv || want pebble "a certificate authority for tests of ACME"
 }
 
 want_browser() {
-    want_npm
+    need_node
     has chromium || want chromium "tests the web client and the chat app"
     has chromium-headless-shell || want chromium-headless-shell "runs most tests of the chat app"
     has oathtool || want oathtool "makes one-time codes in the tests of logins"
@@ -138,7 +151,7 @@ want_browser() {
 
 # Packages are made with Debian's tools, and the image takes its root certificates from Debian's package.
 want_packaging() {
-    want_npm
+    need_node
     has dpkg-deb || { say "packages can be built only on Debian or a derivative"; exit 2; }
     [ -d /usr/share/ca-certificates/mozilla ] || want ca-certificates "the image has root certificates"
     has libdeflate-gzip || want libdeflate-tools "compresses the image"
@@ -152,7 +165,7 @@ want_image() {
 want_installations() {
     want_python
     want_postgres
-    want_npm
+    need_node
     want_image
     want_prometheus
     has debootstrap systemd-nspawn skopeo ||
@@ -183,10 +196,10 @@ want_for() {
             ;;
         bindings) [ "${2:-}" != --check ] || want_bindings ;;
         http) want_http ;;
-        peers | phones | tls) want_python; want_npm ;;
+        peers | phones | tls) want_python; need_node ;;
         web | stress) want_browser ;;
         autobahn | load) want_python ;;
-        media | docs) want_npm ;;
+        media | docs) need_node ;;
         readme) want_guides ;;
         chaos) want_browser; want_chaos ;;
         prometheus) want_prometheus ;;
