@@ -1,4 +1,4 @@
-/** Reduces the 775 KB of Emojibase to what the app shows. `src/model/emoji.ts` reads the result. */
+/** Reduces the 785 KB of Emojibase to what the app shows. `src/model/emoji.ts` reads the result. */
 
 import { createRequire } from "node:module";
 

@@ -137,7 +137,7 @@ export function Entrance({ accounts, place: { code }, onEnter }: EntranceProps) 
 const TURN_MS = 60_000;
 
 async function inTurn(logIn: () => Promise<void>): Promise<void> {
-  for (const end = performance.now() + TURN_MS; ; ) {
+  for (const end = performance.now() + TURN_MS; ;) {
     try {
       return await logIn();
     } catch (error) {

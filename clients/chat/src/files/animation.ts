@@ -14,7 +14,7 @@ function chunksOf(bytes: Uint8Array<ArrayBuffer>): { kind: string; bytes: Uint8A
   const isPng = textOf(bytes, 1, 4) === "PNG";
   const view = new DataView(bytes.buffer);
   const chunks = [];
-  for (let at = isPng ? 8 : 12; (isPng || isWebp(bytes)) && at + 8 <= bytes.length; ) {
+  for (let at = isPng ? 8 : 12; (isPng || isWebp(bytes)) && at + 8 <= bytes.length;) {
     const size = isPng ? 12 + view.getUint32(at) : 8 + 2 * Math.ceil(view.getUint32(at + 4, true) / 2);
     chunks.push({ kind: textOf(bytes, isPng ? at + 4 : at), bytes: bytes.subarray(at, at + size) });
     at += size;

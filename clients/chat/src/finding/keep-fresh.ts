@@ -35,7 +35,7 @@ export function keepFresh(session: Session): void {
     if (isSweeping) return;
     isSweeping = true;
     try {
-      for (let id; (id = goneGroup(session)); ) await forget(session, id);
+      for (let id; (id = goneGroup(session));) await forget(session, id);
     } catch {
       // The next change of the list or of the connection tries again.
     }

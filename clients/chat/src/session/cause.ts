@@ -49,7 +49,7 @@ export async function findCause(
 /** The events up to the head. Long messages may need several pages. */
 async function since({ client }: Session, { id, head }: ChannelInfo, from: number): Promise<readonly ChannelEvent[]> {
   const events: ChannelEvent[] = [];
-  for (let after = from; after < head; ) {
+  for (let after = from; after < head;) {
     const page = await client.channel(id).history({ after });
     events.push(...page);
     after = Math.max(after + 1, page.at(-1)?.seq ?? head);

@@ -36,7 +36,7 @@ export async function takeTurn(context: Context, chan: Chan, slot: Slot): Promis
     events.length = 0;
     slot.release();
   };
-  for (let event; (event = events.shift()) && !context.isStopped(); ) {
+  for (let event; (event = events.shift()) && !context.isStopped();) {
     // Retention, or a hidden history, may have taken the `joined` that ends an absence.
     const isAway = !!position.isAway && event.seq === position.seq + 1;
     const isOwn = event.own || event.sender === engine.meta.user;

@@ -226,7 +226,7 @@ export class ChannelView implements Channel {
 
   async pins(): Promise<readonly ChannelEvent[]> {
     const found: ChannelEvent[] = [];
-    for (let more = true; more; ) {
+    for (let more = true; more;) {
       const page = await this.call("listed", this.id, { selection: Selection.Pinned, before: found.at(-1)?.seq ?? 0 });
       found.push(...page.events);
       more = page.more;

@@ -125,7 +125,7 @@ class Part implements TimelineWindow {
       const first = this.#first;
       if (!this.snapshot.hasOlder) return;
       let page = await this.#before(first);
-      for (let part = page; part.length && !part.some(isListed) && part[0]!.seq > this.#floor && isWanted(); ) {
+      for (let part = page; part.length && !part.some(isListed) && part[0]!.seq > this.#floor && isWanted();) {
         part = await this.#before(part[0]!.seq);
         page = thinned([...part, ...page]);
       }
@@ -197,7 +197,7 @@ class Part implements TimelineWindow {
   /** Continues a page until it has an event to list from `seq` on, or has reached the end. */
   async #untilListed(page: readonly Event[], seq: number): Promise<readonly Event[]> {
     const isEnough = (event: Event) => (event.seq >= seq && isListed(event)) || event.seq >= event.asOf;
-    for (let part = page; part.length && !part.some(isEnough); ) {
+    for (let part = page; part.length && !part.some(isEnough);) {
       part = await this.#fetch(endOf(part));
       page = thinned([...page, ...part]);
     }

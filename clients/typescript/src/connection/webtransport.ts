@@ -47,7 +47,7 @@ export function open(endpoint: string, events: LinkEvents): Link {
     events.open(true);
     readDatagrams().catch(() => {});
     const reader = stream.readable.getReader();
-    for (let rest = new Uint8Array(); ; ) {
+    for (let rest = new Uint8Array(); ;) {
       const { value } = await reader.read();
       if (!value || isClosed) return;
       const bytes = new Uint8Array(rest.length + value.length);
@@ -67,7 +67,7 @@ export function open(endpoint: string, events: LinkEvents): Link {
     const duplex: WebTransportDatagramDuplexStream & { createWritable?(): WritableStream } = session.datagrams;
     datagrams = (duplex.createWritable?.() ?? duplex.writable).getWriter();
     const reader = duplex.readable.getReader();
-    for (let newest = 0; ; ) {
+    for (let newest = 0; ;) {
       const { value } = await reader.read();
       if (!value || isClosed) return;
       const fields = new Reader(value);

@@ -63,7 +63,7 @@ export function httpDirectory({ token, url }: Server): Directory {
     async profiles(id) {
       type Page = Http.Profiles & { members: { member: number }[]; more: boolean };
       const found: Http.Profile[] = [];
-      for (let after: number | undefined = 0; after !== undefined; ) {
+      for (let after: number | undefined = 0; after !== undefined;) {
         const path = `${channelPath(id)}/members?profiles=true&former=true&limit=200&after=${after}`;
         const page: Page = await call(server, "GET", path);
         found.push(...page.users);

@@ -138,7 +138,7 @@ export async function* restore(device: Device, reading: Reading): AsyncGenerator
   const adopted = new WeakSet<Trust>();
   const open = new Map<string, Uint8Array[]>();
   const newest = new Map(reading.newest);
-  for (let { from } = reading, length = 1; ; ) {
+  for (let { from } = reading, length = 1; ;) {
     const ranges = await Promise.all(Array.from({ length }, (_, at) => readRange(ask, from + at * PAGE_SEGMENTS)));
     const segments = ranges.flatMap((range) => range.segments);
     for (const segment of segments.filter(({ length }) => length > ENC + 2)) {

@@ -13,7 +13,7 @@ import { EXPIRE_MS } from "./limits.js";
 export async function expire({ vault, history, ask }: Device): Promise<void> {
   const [last = 0] = await vault.get<[number]>("x");
   if (!hasPassed(last, EXPIRE_MS)) return;
-  for (let channel = "", rows; (rows = await vault.scan("m/", channel ? `m/${channel}/~` : undefined, 1)).length; ) {
+  for (let channel = "", rows; (rows = await vault.scan("m/", channel ? `m/${channel}/~` : undefined, 1)).length;) {
     channel = rows[0]![0].split("/")[1]!;
     const fields = { channel, after: 0, epoch: UNKNOWN, limit: 1, current: false, freshness: Freshness.Linearizable };
     const answer = await ask("FETCH", fields).catch((error: ThrongError) =>

@@ -179,7 +179,7 @@ export class History {
 
   /** The records of each message, by channel and number. */
   async *all(): AsyncGenerator<[channel: string, entries: readonly Entry[]]> {
-    for (let rows, after; (rows = await this.vault.scan<Entry[]>("m/", after, ROWS_AT_ONCE)).length; ) {
+    for (let rows, after; (rows = await this.vault.scan<Entry[]>("m/", after, ROWS_AT_ONCE)).length;) {
       for (const [key, entries] of rows) yield [key.split("/")[1]!, entries];
       after = rows.at(-1)![0];
     }
@@ -219,7 +219,7 @@ export class History {
         (await this.vault.scan(`${table}/${channel}/`, undefined, ROWS_AT_ONCE)).filter(([key]) =>
           isGone(key.slice(2)),
         );
-      for (let rows; (rows = await next()).length; )
+      for (let rows; (rows = await next()).length;)
         await this.vault.write(new Map(rows.map(([key]) => [key, undefined])));
     }
     for (const place of tables.includes("m") ? this.#cache.keys() : []) if (isGone(place)) this.#cache.delete(place);

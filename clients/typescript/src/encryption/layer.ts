@@ -537,7 +537,7 @@ export class Layer implements Owner {
     this.#restored = restored;
     const device = this.#device!;
     const recovered = (device.recovered = { seed: restored.seed, at: Date.now() });
-    for (let left = LATE_READS; this.#restored; ) {
+    for (let left = LATE_READS; this.#restored;) {
       await sleep(RETRY_MS);
       const hasFailed = await reads.next().then(
         () => false,

@@ -86,7 +86,7 @@ const requestIn = (chat: Chat, body: Uint8Array) =>
     const isSigned = await signature.verify(fromHex(signer.userKey, 32), signedArchiveKey(archiveKey), from.take(64));
     if (!isSigned) return undefined;
     const events = [];
-    for (const list = new Reader(readVector(from)); list.left && events.length < REQUESTED_MAX; )
+    for (const list = new Reader(readVector(from)); list.left && events.length < REQUESTED_MAX;)
       events.push({ target: list.uint(8), seq: list.uint(8) });
     return { signer, publicKey, archiveKey, events };
   });

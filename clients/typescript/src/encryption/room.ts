@@ -194,7 +194,7 @@ export class Room {
     const { epoch } = owner.engine;
     const isSameHistory = progress.history === epoch;
     const before = progress.cursor;
-    for (let next; isSameHistory && (next = this.#delivered.get(progress.cursor + 1)); ) await chat.handle(next);
+    for (let next; isSameHistory && (next = this.#delivered.get(progress.cursor + 1));) await chat.handle(next);
     for (const seq of this.#delivered.keys()) if (seq <= progress.cursor || !isSameHistory) this.#delivered.delete(seq);
     // What is shown before it is saved can be decrypted again after a crash.
     owner.changed(this);
@@ -352,7 +352,7 @@ export class Room {
     const next = () => this.owner.isReady && this.chat.outbox.unsent.find(({ outcome }) => !outcome);
     return this.#rounds.sending.run(async () => {
       try {
-        for (let unsent; (unsent = next()); ) await this.#attempt(unsent);
+        for (let unsent; (unsent = next());) await this.#attempt(unsent);
         this.waitsFor = this.chat.outbox.unsent.some(({ outcome }) => !outcome) ? this.chat.device.user : undefined;
         this.keyless = undefined;
         this.isUnsaved &&= !!this.waitsFor;

@@ -215,7 +215,7 @@ export class Engine implements Session, Backend {
   /** Waits for the answers to the open sends of a channel. Returns false if they take too long. */
   async #sent(id: string): Promise<boolean> {
     const open = this.channel(id).outbox.sends.filter(isOpen);
-    for (const end = steadyNow() + EARLIER_SENDS_MS; open.some(isOpen) && !this.ending; ) {
+    for (const end = steadyNow() + EARLIER_SENDS_MS; open.some(isOpen) && !this.ending;) {
       if (steadyNow() > end) return false;
       await new Promise((resolve) => setTimeout(resolve, MARK_POLL_MS));
     }
@@ -298,7 +298,7 @@ export class Engine implements Session, Backend {
   /** Waits until the server shows the read mark. It never shows those of some very large channels. */
   async markStored(id: string): Promise<void> {
     const mark = markOf(this.channel(id));
-    for (const end = steadyNow() + MARK_REPEAT_MS; mark.shown < mark.seq && !this.isClosed && steadyNow() < end; ) {
+    for (const end = steadyNow() + MARK_REPEAT_MS; mark.shown < mark.seq && !this.isClosed && steadyNow() < end;) {
       await new Promise((resolve) => setTimeout(resolve, MARK_POLL_MS));
     }
   }

@@ -40,7 +40,7 @@ type MembersPage = Fields<"MEMBERS_PAGE">;
 /** Loads all pages of a list of members. */
 export async function allMembers(load: (after: number) => Promise<MembersPage>): Promise<MembersPage["members"]> {
   const found: MembersPage["members"] = [];
-  for (let more = true; more; ) {
+  for (let more = true; more;) {
     const page = await load(found.at(-1)?.member ?? 0);
     found.push(...page.members);
     more = page.more && page.members.length > 0;

@@ -58,7 +58,7 @@ export const numbered: Field<Attributes> = {
   read(r) {
     const found = new Map<number, Uint8Array>();
     const block = new Reader(r.take(r.count(1024)));
-    for (let last = -1; block.left; ) {
+    for (let last = -1; block.left;) {
       const number = block.varint(0xffff);
       check(number > last);
       found.set((last = number), block.take(block.varint()).slice());

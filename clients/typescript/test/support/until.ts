@@ -20,7 +20,7 @@ export async function untilIs<T>(read: () => Promise<T>, isExpected: (state: T) 
 
 /** Waits until a condition holds. */
 export async function until(condition: () => unknown): Promise<void> {
-  for (const end = Date.now() + PATIENCE_MS; !condition(); ) {
+  for (const end = Date.now() + PATIENCE_MS; !condition();) {
     if (Date.now() > end) throw new Error(`not in time: ${condition}`);
     await new Promise((resolve) => setTimeout(resolve, 5));
   }
