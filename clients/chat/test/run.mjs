@@ -1,5 +1,5 @@
 /**
- * Bundles the tests of a folder, because Node.js 20 runs no TypeScript, and runs them.
+ * Bundles the tests of a folder, and runs them. Node.js itself reads neither JSX nor the enums of the SDK.
  *
  * usage: node test/run.mjs unit|e2e|calls|bindings[/FILE] [options of node --test]
  */

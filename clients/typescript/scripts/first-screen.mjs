@@ -40,5 +40,5 @@ const stdin = {
   loader: "ts",
 };
 await build({ stdin, bundle: true, platform: "node", format: "esm", outfile, logLevel: "warning" });
-const words = ["--experimental-websocket", outfile, ...process.argv.slice(2)];
+const words = [outfile, ...process.argv.slice(2)];
 process.exit(spawnSync(process.execPath, words, { stdio: "inherit" }).status ?? 1);

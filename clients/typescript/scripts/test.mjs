@@ -42,10 +42,9 @@ await build({
   logLevel: "warning",
 });
 const files = tests.map((name) => `build/test/${name.replace(".ts", ".js")}`);
-// Node.js 20 and 21 have a WebSocket only with this flag; later versions accept it.
-const options = `${process.env.NODE_OPTIONS ?? ""} --enable-source-maps --experimental-websocket`;
+const options = `${process.env.NODE_OPTIONS ?? ""} --enable-source-maps`;
 // The tests mostly wait, and on two cores Node.js would run one file at a time.
-// The time limit is for a whole file. Each wait has its own (test/support/until.ts).
+// The time limit only ends a test that hangs. Each wait has its own (test/support/until.ts).
 const words = ["--test", "--test-reporter=spec", "--test-timeout=900000", "--test-concurrency=5"];
 run(process.execPath, [...words, ...flags, ...files], { NODE_OPTIONS: options });
 if (!chosen.length) run(process.execPath, ["scripts/size.mjs"]);

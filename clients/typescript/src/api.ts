@@ -67,7 +67,7 @@ export interface ConnectOptions {
   encryption?: Encryption;
   /** Name and version of the app, for the server's logs. */
   app?: string;
-  /** The WebSocket class, for runtimes without a global one, such as Node.js before 22. */
+  /** The WebSocket class. Default: the global one. */
   webSocket?: new (
     url: string,
     protocol: string,

@@ -253,8 +253,7 @@ scenario("an untrusted certificate and a wrong path are mistakes, and a server t
 
 test("calls around close() end, and leave no rejection that the app cannot handle", async (context) => {
   const locks = { request: async (_: string, __: object, held: () => unknown) => held() };
-  Object.defineProperty(globalThis, "navigator", { value: { locks }, configurable: true });
-  context.after(() => Reflect.deleteProperty(globalThis, "navigator"));
+  context.mock.getter(navigator, "locks", () => locks);
   for (const hasTabs of [false, true]) {
     const server = new FakeServer();
     const store = new Disk().open();

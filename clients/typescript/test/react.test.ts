@@ -9,7 +9,6 @@ import { until } from "./support/until.js";
 
 const window = new Window({ url: "http://throng.test" });
 Object.assign(globalThis, { window, document: window.document });
-if (!globalThis.navigator) Object.assign(globalThis, { navigator: window.navigator }); // Node.js 20
 // React looks for the page when it is loaded.
 const { StrictMode, createElement } = await import("react");
 const { createRoot } = await import("react-dom/client");

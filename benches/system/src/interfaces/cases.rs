@@ -204,7 +204,7 @@ fn rust(store: &Store<'_>) -> Command {
 
 fn typescript(_: &Store<'_>) -> Command {
     let mut command = Command::new("node");
-    command.args(["--experimental-websocket", "--no-warnings", "benches/system/sdk.mjs"]);
+    command.arg("benches/system/sdk.mjs");
     command
 }
 

@@ -4,7 +4,6 @@ import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import { Accounts, connect, devices } from "@throng/client";
 import type { Browser, Page } from "playwright-core";
-import { WebSocket } from "ws";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
 import { Balancer } from "../support/balancer.ts";
@@ -90,11 +89,10 @@ scenario("a client with one URL, and the app, outlive the gateway at that URL", 
   class Noted extends WebSocket {
     constructor(url: string, protocol: string) {
       super(url, protocol);
-      this.on("message", () => ports.push(Number(new URL(url).port)));
+      this.addEventListener("message", () => ports.push(Number(new URL(url).port)));
     }
   }
-  const webSocket = Noted as unknown as typeof globalThis.WebSocket;
-  const start = (accounts: Accounts, url: string) => connect({ url, token: accounts.token, webSocket });
+  const start = (accounts: Accounts, url: string) => connect({ url, token: accounts.token, webSocket: Noted });
   // Discovery chooses at random. Find an account whose session is at the gateway that it was given.
   for (let number = 0; number < 40; number += 1) {
     const { port, pid } = cluster.nodes[number % 3] ?? assert.fail();

@@ -6,7 +6,6 @@ import { readFileSync } from "node:fs";
 import { after, afterEach, before } from "node:test";
 import { encryptedTransfers, encryption, keysOf } from "@throng/client/encryption";
 import type { Browser, Page, Worker } from "playwright-core";
-import WebSocket from "ws";
 import type { ClientView } from "../../../typescript/src/client/client.ts";
 import { sendFiles, transfers } from "../../../typescript/src/files/index.ts";
 import { Accounts, connect } from "../../../typescript/src/index.ts";
@@ -256,7 +255,7 @@ scenario("two people set up, share files, and are told of a forged device and a 
 async function forgeDevice(name: string): Promise<void> {
   const accounts = new Accounts({ url: server.url });
   const { profile } = await accounts.login(name, PASSWORD);
-  const client = connect({ url: server.url, token: accounts.token, webSocket: WebSocket as never }) as ClientView;
+  const client = connect({ url: server.url, token: accounts.token }) as ClientView;
   const { devices } = (await client.call("ask", "DEVICES", { user: profile.id })) as Answer<"DEVICES">;
   const SIGNATURE_KEY = 8 + 2 * 33 + 1;
   const lastResort = devices[0]!.package.fill(7, SIGNATURE_KEY, SIGNATURE_KEY + 32);
@@ -487,7 +486,7 @@ async function inNode(name: string) {
   const accounts = new Accounts({ url: server.url });
   const { profile } = await accounts.signUp(name, PASSWORD);
   const options = { url: server.url, token: accounts.token };
-  const client = connect({ ...options, webSocket: WebSocket as never, encryption });
+  const client = connect({ ...options, encryption });
   const keys = keysOf(client);
   await keys.setUp(name);
   return { id: profile.id, accounts, options, client, keys };

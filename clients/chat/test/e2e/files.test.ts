@@ -6,7 +6,6 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { after, afterEach, before } from "node:test";
 import type { Browser, Locator, Page } from "playwright-core";
-import WebSocket from "ws";
 import { sendFiles, transfers } from "../../../typescript/src/files/index.ts";
 import { Accounts, connect } from "../../../typescript/src/index.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
@@ -405,7 +404,7 @@ scenario("false descriptions do no harm, and uploaded pages run no script", NO_N
   const accounts = new Accounts({ url: server.url });
   await accounts.signUp(eve, PASSWORD);
   const options = { url: server.url, token: accounts.token };
-  const client = connect({ ...options, webSocket: WebSocket });
+  const client = connect(options);
   try {
     const chat = await client.open((await accounts.find(sam))!.id);
     const files = transfers(options);

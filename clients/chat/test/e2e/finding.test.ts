@@ -4,7 +4,6 @@ import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import type { Browser, Locator, Page } from "playwright-core";
-import WebSocket from "ws";
 import { botToken } from "../../../typescript/src/bot/index.ts";
 import { directory } from "../../../typescript/src/directory/index.ts";
 import { sendFiles, transfers } from "../../../typescript/src/files/index.ts";
@@ -42,7 +41,7 @@ async function person(name: string, displayName?: string) {
   const accounts = new Accounts({ url: server.url });
   const { profile } = await accounts.signUp(fresh(name), PASSWORD, displayName);
   const options = { url: server.url, token: accounts.token };
-  const client = connect({ ...options, webSocket: WebSocket });
+  const client = connect(options);
   clients.push(client);
   return { accounts, client, name: profile.name, directory: directory(options) };
 }
@@ -139,7 +138,7 @@ scenario("an admin creates a webhook, and programs post with the mark of a bot",
   };
   const { id } = await post("/v1/bots", { name: fresh("tides") });
   const { key } = await post(`/v1/bots/${id}/keys`, { scopes: ["read", "send", "manage"], password: PASSWORD });
-  const bot = connect({ url: server.url, token: botToken({ url: server.url, key }), webSocket: WebSocket });
+  const bot = connect({ url: server.url, token: botToken({ url: server.url, key }) });
   clients.push(bot);
   const team = await una.client.create([], { class: "open" });
   await team.configure({ name: "On call" });

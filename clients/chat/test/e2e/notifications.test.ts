@@ -4,7 +4,6 @@ import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import { build } from "esbuild";
 import type { Browser, Page, Worker } from "playwright-core";
-import WebSocket from "ws";
 import { directory } from "../../../typescript/src/directory/index.ts";
 import { sendFiles, transfers } from "../../../typescript/src/files/index.ts";
 import { Accounts, blocks, connect, type SendOptions } from "../../../typescript/src/index.ts";
@@ -145,7 +144,7 @@ scenario("a notification follows an edit, and ends with its message, reply or gr
   const accounts = new Accounts({ url: server.url });
   await Promise.all([signUp(page, fresh("ada")), accounts.signUp(fresh("bo"), PASSWORD, "Bo")]);
   const options = { url: server.url, token: accounts.token };
-  const client = connect({ ...options, webSocket: WebSocket });
+  const client = connect(options);
   try {
     const ada = (await accounts.find(fresh("ada")))!.id;
     const group = await client.create([ada]);
@@ -296,7 +295,7 @@ async function describesGroups(
   const accounts = new Accounts({ url: server.url });
   await accounts.login(sender, PASSWORD);
   const options = { url: server.url, token: accounts.token };
-  const client = connect({ ...options, webSocket: WebSocket });
+  const client = connect(options);
   try {
     const group = await client.create([user]);
     await group.configure({ name: "港の祭り" });

@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import type { Browser, BrowserContextOptions, Locator } from "playwright-core";
-import { WebSocket } from "ws";
 import { filesOf } from "../../../typescript/src/client/attachments.ts";
 import { Accounts, connect, type SendOptions } from "../../../typescript/src/index.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
@@ -253,7 +252,7 @@ async function stage(reader: string, writer: string, options?: BrowserContextOpt
   const page = await openWindow(browser, server.url, options);
   const accounts = new Accounts({ url: server.url });
   await Promise.all([signUp(page, fresh(reader)), accounts.signUp(fresh(writer), PASSWORD)]);
-  const client = connect({ url: server.url, token: accounts.token, webSocket: WebSocket });
+  const client = connect({ url: server.url, token: accounts.token });
   ends.push(() => client.close());
   const me = (await accounts.find(fresh(reader)))?.id ?? "";
   const chat = await client.create([me]);

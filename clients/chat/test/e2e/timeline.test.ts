@@ -4,7 +4,6 @@ import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import { Accounts, connect } from "@throng/client";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
-import { WebSocket } from "ws";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { userOf } from "../../../typescript/test/support/server.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
@@ -136,7 +135,7 @@ scenario("pins, dates and quotes lead far back", NO_NODE, async () => {
   await signUp(page, fresh("una"));
   const accounts = new Accounts({ url: server.url });
   await accounts.signUp(fresh("vic"), PASSWORD);
-  const client = connect({ url: server.url, token: accounts.token, webSocket: WebSocket });
+  const client = connect({ url: server.url, token: accounts.token });
   ends.push(() => client.close());
   const chat = await client.open((await accounts.find(fresh("una")))?.id ?? "");
   chat.events.subscribe(() => {}); // sends leave the outbox when their events arrive

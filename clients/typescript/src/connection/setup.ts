@@ -20,7 +20,7 @@ export function checkOptions(options: ConnectOptions): void {
     `an array of ${names}`,
   );
   if (!webSocket && !("transports" in options)) {
-    throw mistake('there is no WebSocket; use Node.js 22, or pass the class of "ws" as webSocket');
+    throw mistake("there is no WebSocket; use Node.js 26, or pass a class as webSocket");
   }
 }
 

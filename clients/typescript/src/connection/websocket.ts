@@ -15,8 +15,7 @@ export const webSocket: Adapter = {
     socket.onopen = () => events.open(true);
     socket.onmessage = ({ data }) => events.message(data);
     socket.onclose = ({ code }) => events.closed(lost("the connection was lost", codeOfWebSocket(code)));
-    // Node.js 20 reports a failed attempt only here.
-    socket.onerror = () => socket.readyState || events.closed(lost("the connection was lost"));
+    socket.onerror = () => {}; // `onclose` follows, but the package `ws` throws an error that has no listener
     return {
       get buffered() {
         return socket.bufferedAmount;
@@ -26,7 +25,6 @@ export const webSocket: Adapter = {
       },
       close(code) {
         socket.onopen = socket.onmessage = socket.onclose = null;
-        socket.onerror = () => {}; // the package `ws` throws if an attempt is given up without a listener
         // Browsers may send only 1000 and codes from 3000 (W-WS-6).
         socket.close(code === Code.NORMAL ? WebSocketCode.Normal : WebSocketCode.Private + code);
       },

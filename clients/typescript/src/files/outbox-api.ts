@@ -75,7 +75,7 @@ export interface FileOutbox extends View<readonly OutboxFile[]> {
   remove(key: string): void;
   /**
    * Whether closing the page would lose a file: for a moment after each change, until a file above 512 MB is uploaded,
-   * and while the disk is full or there are no Web Locks (without https, and in Node.js).
+   * while the disk is full, and without Web Locks (which need https) or IndexedDB (as in Node.js).
    */
   readonly hasUnsaved: boolean;
   /** Deletes the user's stored files, also those of other tabs. Call it at a logout, after the client is closed. */
