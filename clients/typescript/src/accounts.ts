@@ -23,7 +23,7 @@ import { MISCONFIGURED } from "./base/errors.js";
 import { FRESH_MS, IDS_MAX, PROFILES_MAX } from "./base/limits.js";
 import { profileOf, settingsChangeOf, userSettingsOf } from "./base/profile.js";
 import { SignedOut } from "./base/signed-out.js";
-import { SafeStorage } from "./base/storage.js";
+import { SafeStorage, webStorage } from "./base/storage.js";
 import { inRegion, learn, requestAnywhere } from "./connection/gateways.js";
 import { checkStore } from "./connection/setup.js";
 import type { Logins, Reusable } from "./engine/store.js";
@@ -64,8 +64,8 @@ export interface AccountsOptions {
 
 export class Accounts implements AccountsApi {
   readonly #options: AccountsOptions;
-  readonly #logins = new SafeStorage(() => this.#store?.storage ?? localStorage);
-  readonly #window = new SafeStorage(() => this.#store?.storage ?? sessionStorage);
+  readonly #logins = new SafeStorage(() => this.#store?.storage ?? webStorage("localStorage"));
+  readonly #window = new SafeStorage(() => this.#store?.storage ?? webStorage("sessionStorage"));
   readonly #known = new Map<string, Profile>();
   /** Exchanges in progress, by device. */
   readonly #refreshing = new Map<string, Promise<string>>();

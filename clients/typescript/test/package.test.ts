@@ -17,7 +17,7 @@ import { until } from "./support/until.js";
 const PASSWORD = "correct horse battery staple";
 const folder = mkdtempSync(join(tmpdir(), "throng-app-"));
 const installed = join(folder, "node_modules/@throng/client");
-/** Neither the settings of this package's `npm test`, nor the WebSocket that the tests switch on. */
+/** Without the settings of this package's `npm test`. */
 const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(npm_|NODE_)/.test(name)));
 
 const example = (name: string): string =>
@@ -28,7 +28,7 @@ const shell = (script: string) => promisify(execFile)("sh", ["-ec", script], { c
 
 before(async () => {
   await shell(example("install"));
-  // Copies of what `npm install ws @types/ws` would download.
+  // Copies of what `npm install ws @types/ws @types/node` would download.
   const modules = resolve("node_modules");
   await shell(`cp -R "${modules}/ws" "${modules}/undici-types" node_modules
     mkdir node_modules/@types; cp -R "${modules}/@types/ws" "${modules}/@types/node" node_modules/@types`);
@@ -50,13 +50,38 @@ test("the package has its licences, and all that its README links to", () => {
 test("the examples pass a strict type check against the package, also with the package ws", async () => {
   copyFileSync(join(folder, "bot.mjs"), join(folder, "bot.mts"));
   writeFileSync(join(folder, "app.mts"), `${example("first-app")}export * from "@throng/client/store";`);
-  await shell(`"${resolve("node_modules/.bin/tsc")}" --strict --noEmit --module nodenext --types node bot.mts app.mts`);
+  writeFileSync(
+    join(folder, "socket.mts"),
+    `import { connect } from "@throng/client";
+    import WebSocket from "ws";
+    connect({ token: async () => "", webSocket: WebSocket });`,
+  );
+  await shell(`"${resolve("node_modules/.bin/tsc")}" --strict --noEmit --module nodenext --types node *.mts`);
 });
 
-test("without a WebSocket, connect says where to get one", async () => {
+test("without a WebSocket, connect says what to do", async () => {
   const script = `delete globalThis.WebSocket;
     (await import("@throng/client")).connect({ url: "http://127.0.0.1:1", token() {} })`;
-  await assert.rejects(shell(`node --input-type=module -e '${script}'`), /misconfigured: there is no WebSocket.*"ws"/);
+  await assert.rejects(
+    shell(`node --input-type=module -e '${script}'`),
+    /misconfigured: there is no WebSocket.*webSocket/,
+  );
+});
+
+test("two accounts without a store stay apart in one process, which prints no warning", async () => {
+  const script = `import { Accounts } from "@throng/client";
+    globalThis.fetch = async (_, { body }) => {
+      const { name } = JSON.parse(body);
+      const profile = { id: name.padStart(32, "0"), name, display_name: name };
+      const device = name.padStart(16, "0");
+      return Response.json({ access_token: name, expires_in: 600, refresh_token: "r", device, profile });
+    };
+    const [ada, bea] = [1, 2].map(() => new Accounts({ url: "http://127.0.0.1:1" }));
+    await ada.login("ada", "password");
+    await bea.login("bea", "password");
+    console.log(await ada.token(), await bea.token());`;
+  const { stdout, stderr } = await shell(`node --input-type=module -e '${script}'`);
+  assert.deepEqual({ stdout, stderr }, { stdout: "ada bea\n", stderr: "" });
 });
 
 scenario("the bot of the README answers every message once, also in a new chat and across kill -9", skip, async () => {

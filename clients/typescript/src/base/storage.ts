@@ -1,3 +1,12 @@
+/**
+ * Leaves out the web storage that is built into Node.js. All accounts of a process would share its `sessionStorage` as
+ * if they were one window, and reading its `localStorage` prints a warning.
+ */
+export const webStorage = (name: "localStorage" | "sessionStorage"): Storage =>
+  globalThis.navigator?.userAgent?.startsWith("Node.js")
+    ? Object.getOwnPropertyDescriptor(globalThis, name)?.value
+    : globalThis[name];
+
 /** Web storage, or memory where it is missing, blocked or full. */
 export class SafeStorage {
   readonly #memory = new Map<string, string>();

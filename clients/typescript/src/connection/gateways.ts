@@ -18,7 +18,7 @@ import {
   TRIED_MAX,
   TTL_S_MAX,
 } from "../base/limits.js";
-import { SafeStorage } from "../base/storage.js";
+import { SafeStorage, webStorage } from "../base/storage.js";
 import type { Discovered } from "../openapi.js";
 import { fromBase64 } from "../wire/bytes.js";
 import { hasWebTransport } from "./webtransport-loader.js";
@@ -50,7 +50,7 @@ export interface Route {
   ticket?: Uint8Array;
 }
 
-const storage = /* @__PURE__ */ new SafeStorage(() => localStorage);
+const storage = /* @__PURE__ */ new SafeStorage(() => webStorage("localStorage"));
 /** Tickets from discovery, by the token that they were issued for. */
 const tickets = new Map<string, Uint8Array>();
 
