@@ -9,6 +9,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🙂|slightly smiling face|happy smile||slightly_smiling_face
 🙃|upside-down face|hehe smile upside-down||upside_down_face
 🫠|melting face|disappear dissolve embarrassed haha heat hot liquid lol melt sarcasm sarcastic||melting_face
+🫫|cracking face|breaking crumbling masking resilience reveal tension transformation||
 😉|winking face|flirt heartbreaker sexy slide tease wink winks||wink
 😊|smiling face with smiling eyes|blush eye glad satisfied smile||blush
 😇|smiling face with halo|angel angelic angels blessed fairy fairytale fantasy happy innocent peaceful smile spirit tale||innocent
@@ -33,7 +34,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🫣|face with peeking eye|captivated embarrass hide hiding peek peep scared shy stare||face_with_peeking_eye
 🤫|shushing face|quiet shh shush||shushing_face face_with_finger_covering_closed_lips
 🤔|thinking face|chin consider hmm ponder pondering wondering||thinking_face thinking
-🫡|saluting face|good luck ma’am ok respect salute sir troops yes||saluting_face
+🫡|saluting face|ok good luck ma’am respect salute sir troops yes||saluting_face
 🤐|zipper-mouth face|keep quiet secret shut zip zipper-mouth||zipper_mouth_face
 🤨|face with raised eyebrow|disapproval disbelief distrust emoji hmm mild skeptic skeptical skepticism surprise what||face_with_raised_eyebrow face_with_one_eyebrow_raised raised_eyebrow
 😐|neutral face|awkward blank deadpan expressionless fine jealous meh oh shade straight unamused unhappy unimpressed whatever||neutral_face
@@ -83,7 +84,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 😯|hushed face|epic omg stunned surprised whoa woah||hushed
 😲|astonished face|cost no omg shocked totally way||astonished
 😳|flushed face|amazed awkward crazy dazed dead disbelief embarrassed geez heat hot impressed jeez what wow||flushed
-🫪|distorted face|anxiety bloated panic shocked surprised vulnerable||
+🫪|distorted face|anxiety bloated panic shocked surprised vulnerable||distorted_face
 🥺|pleading face|begging big eyes mercy not please pretty puppy sad why||pleading_face
 🥹|face holding back tears|admiration aww cry embarrassed feelings grateful gratitude joy please proud resist sad||face_holding_back_tears
 😦|frowning face with open mouth|caught frown guard scared scary surprise what wow||frowning
@@ -138,7 +139,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 💞|revolving hearts|143 adorbs anniversary emotion heart||revolving_hearts
 💕|two hearts|143 anniversary date dating emotion heart ily kisses love loving xoxo||two_hearts
 💟|heart decoration|143 emotion hearth purple white||heart_decoration
-❣️|heart exclamation|heavy mark punctuation||heavy_heart_exclamation_mark_ornament heavy_heart_exclamation
+❣️|heart exclamation|bang heavy mark punctuation||heavy_heart_exclamation_mark_ornament heavy_heart_exclamation
 💔|broken heart|break crushed emotion heartbroken lonely sad||broken_heart
 ❤️‍🔥|heart on fire|burn love lust sacred||heart_on_fire
 ❤️‍🩹|mending heart|healthier improving recovering recuperating well||mending_heart
@@ -155,9 +156,9 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🩶|grey heart|143 emotion gray ily love silver slate special||grey_heart
 🤍|white heart|143||white_heart
 💋|kiss mark|dating emotion heart kissing lips romance sexy||kiss
-💯|hundred points|100 a+ agree clearly definitely faithful fleek full keep perfect point score true truth yup||100
+💯|hundred points|100 true a+ agree clearly definitely faithful fleek full keep perfect point score truth yup||100
 💢|anger symbol|angry comic mad upset||anger
-🫯|fight cloud|argument brawl debate disagreement ruckus wrestle||
+🫯|fight cloud|argument brawl debate disagreement ruckus wrestle||fight_cloud
 💥|collision|bomb boom collide comic explode||boom collision
 💫|dizzy|comic shining shooting star stars||dizzy
 💦|sweat droplets|comic drip droplet drops splashing squirt water wet work workout||sweat_drops
@@ -187,9 +188,9 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 ✌️|victory hand|peace v|✌🏻|v
 🤞|crossed fingers|cross finger hand luck|🤞🏻|crossed_fingers hand_with_index_and_middle_fingers_crossed
 🫰|hand with index finger and thumb crossed|<3 expensive heart love money snap|🫰🏻|hand_with_index_finger_and_thumb_crossed
-🤟|love-you gesture|fingers hand ily love-you three|🤟🏻|i_love_you_hand_sign love_you_gesture
+🤟|love-you gesture|ily fingers hand love-you three|🤟🏻|i_love_you_hand_sign love_you_gesture
 🤘|sign of the horns|finger hand rock-on|🤘🏻|the_horns sign_of_the_horns metal
-🤙|call me hand|hang loose shaka|🤙🏻|call_me_hand
+🤙|call me hand|shaka hang loose|🤙🏻|call_me_hand
 👈|backhand index pointing left|finger hand point|👈🏻|point_left
 👉|backhand index pointing right|finger hand point|👉🏻|point_right
 👆|backhand index pointing up|finger hand point|👆🏻|point_up_2
@@ -199,6 +200,8 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🫵|index pointing at the viewer|finger hand poke you|🫵🏻|index_pointing_at_the_viewer
 👍|thumbs up|+1 good hand like thumb yes|👍🏻|+1 thumbsup
 👎|thumbs down|-1 bad dislike good hand no nope thumb|👎🏻|-1 thumbsdown
+🫹|leftwards thumb sign|grip left neutral point that this|🫹🏻|
+🫺|rightwards thumb sign|grip neutral point right that this|🫺🏻|
 ✊|raised fist|clenched hand punch solidarity|✊🏻|fist fist_raised
 👊|oncoming fist|absolutely agree boom bro bruh bump clenched correct hand knuckle pound punch rock ttyl|👊🏻|facepunch punch fist_oncoming
 🤛|left-facing fist|left-facing leftwards|🤛🏻|left-facing_fist fist_left
@@ -234,7 +237,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 👶|baby|babies children goo infant newborn pregnant young|👶🏻|baby
 🧒|child|bright-eyed grandchild kid young younger|🧒🏻|child
 👦|boy|bright-eyed child grandson kid son young younger|👦🏻|boy
-👧|girl|bright-eyed child daughter granddaughter kid virgo young younger zodiac|👧🏻|girl
+👧|girl|virgo bright-eyed child daughter granddaughter kid young younger zodiac|👧🏻|girl
 🧑|person|adult|🧑🏻|adult
 👱|person: blond hair|blond-haired human|👱🏻|person_with_blond_hair blond_haired_person
 👨|man|adult bro|👨🏻|man
@@ -356,7 +359,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 👳|person wearing turban||👳🏻|man_with_turban person_with_turban
 👳‍♂️|man wearing turban||👳🏻‍♂️|man-wearing-turban man_with_turban
 👳‍♀️|woman wearing turban||👳🏻‍♀️|woman-wearing-turban woman_with_turban
-👲|person with skullcap|cap chinese gua guapi hat mao pi|👲🏻|man_with_gua_pi_mao
+👲|person with skullcap|chinese cap gua guapi hat mao pi|👲🏻|man_with_gua_pi_mao
 🧕|woman with headscarf|bandana head hijab kerchief mantilla tichel|🧕🏻|person_with_headscarf woman_with_headscarf
 🤵|person in tuxedo|formal wedding|🤵🏻|person_in_tuxedo
 🤵‍♂️|man in tuxedo|formal groom wedding|🤵🏻‍♂️|man_in_tuxedo
@@ -372,9 +375,9 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 👨‍🍼|man feeding baby|dad father feed nanny newborn nursing|👨🏻‍🍼|man_feeding_baby
 🧑‍🍼|person feeding baby|feed nanny newborn nursing parent|🧑🏻‍🍼|person_feeding_baby
 👼|baby angel|church face fairy fairytale fantasy tale|👼🏻|angel
-🎅|Santa Claus|celebration christmas fairy fantasy father holiday merry tale xmas|🎅🏻|santa
-🤶|Mrs. Claus|celebration christmas fairy fantasy holiday merry mother mrs santa tale xmas|🤶🏻|mrs_claus mother_christmas
-🧑‍🎄|Mx Claus|celebration christmas fairy fantasy holiday merry santa tale xmas|🧑🏻‍🎄|mx_claus
+🎅|Santa Claus|christmas celebration fairy fantasy father holiday merry tale xmas|🎅🏻|santa
+🤶|Mrs. Claus|christmas mrs celebration fairy fantasy holiday merry mother santa tale xmas|🤶🏻|mrs_claus mother_christmas
+🧑‍🎄|Mx Claus|christmas celebration fairy fantasy holiday merry santa tale xmas|🧑🏻‍🎄|mx_claus
 🦸|superhero|good hero superpower|🦸🏻|superhero
 🦸‍♂️|man superhero|good hero superpower|🦸🏻‍♂️|male_superhero superhero_man
 🦸‍♀️|woman superhero|good hero heroine superpower|🦸🏻‍♀️|female_superhero superhero_woman
@@ -385,13 +388,13 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🧙‍♂️|man mage|fantasy magic play sorcerer sorceress sorcery spell summon witch wizard|🧙🏻‍♂️|male_mage mage_man
 🧙‍♀️|woman mage|fantasy magic play sorcerer sorceress sorcery spell summon witch wizard|🧙🏻‍♀️|female_mage mage_woman
 🧚|fairy|fairytale fantasy myth person pixie tale wings|🧚🏻|fairy
-🧚‍♂️|man fairy|fairytale fantasy myth oberon person pixie puck tale wings|🧚🏻‍♂️|male_fairy fairy_man
-🧚‍♀️|woman fairy|fairytale fantasy myth person pixie tale titania wings|🧚🏻‍♀️|female_fairy fairy_woman
-🧛|vampire|blood dracula fangs halloween scary supernatural teeth undead|🧛🏻|vampire
+🧚‍♂️|man fairy|oberon puck fairytale fantasy myth person pixie tale wings|🧚🏻‍♂️|male_fairy fairy_man
+🧚‍♀️|woman fairy|titania fairytale fantasy myth person pixie tale wings|🧚🏻‍♀️|female_fairy fairy_woman
+🧛|vampire|dracula blood fangs halloween scary supernatural teeth undead|🧛🏻|vampire
 🧛‍♂️|man vampire|blood fangs halloween scary supernatural teeth undead|🧛🏻‍♂️|male_vampire vampire_man
 🧛‍♀️|woman vampire|blood fangs halloween scary supernatural teeth undead|🧛🏻‍♀️|female_vampire vampire_woman
 🧜|merperson|creature fairytale folklore ocean sea siren trident|🧜🏻|merperson
-🧜‍♂️|merman|creature fairytale folklore neptune ocean poseidon sea siren trident triton|🧜🏻‍♂️|merman
+🧜‍♂️|merman|neptune poseidon triton creature fairytale folklore ocean sea siren trident|🧜🏻‍♂️|merman
 🧜‍♀️|mermaid|creature fairytale folklore merwoman ocean sea siren trident|🧜🏻‍♀️|mermaid
 🧝|elf|elves enchantment fantasy folklore magic magical myth|🧝🏻|elf
 🧝‍♂️|man elf|elves enchantment fantasy folklore magic magical myth|🧝🏻‍♂️|male_elf elf_man
@@ -403,7 +406,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🧟‍♂️|man zombie|apocalypse dead halloween horror scary undead walking||male_zombie zombie_man
 🧟‍♀️|woman zombie|apocalypse dead halloween horror scary undead walking||female_zombie zombie_woman
 🧌|troll|fairy fantasy monster tale trolling||troll
-🫈|hairy creature|bigfoot cryptid forest giant sasquatch woodwose yeti||
+🫈|hairy creature|bigfoot cryptid forest giant sasquatch woodwose yeti||hairy_creature
 💆|person getting massage|face headache relax relaxing salon soothe spa tension therapy treatment|💆🏻|massage
 💆‍♂️|man getting massage|face headache relax relaxing salon soothe spa tension therapy treatment|💆🏻‍♂️|man-getting-massage massage_man
 💆‍♀️|woman getting massage|face headache relax relaxing salon soothe spa tension therapy treatment|💆🏻‍♀️|woman-getting-massage massage_woman
@@ -449,7 +452,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🏃‍➡️|person running: facing right|fast hurry marathon move quick race racing run rush speed|🏃🏻‍➡️|person_running_facing_right
 🏃‍♀️‍➡️|woman running: facing right|fast hurry marathon move quick race racing run rush speed|🏃🏻‍♀️‍➡️|woman_running_facing_right
 🏃‍♂️‍➡️|man running: facing right|fast hurry marathon move quick race racing run rush speed|🏃🏻‍♂️‍➡️|man_running_facing_right
-🧑‍🩰|ballet dancer||🧑🏻‍🩰|
+🧑‍🩰|ballet dancer||🧑🏻‍🩰|ballet_dancer
 💃|woman dancing|dance dancer elegant festive flair flamenco groove let’s salsa tango|💃🏻|dancer woman_dancing
 🕺|man dancing|dance dancer elegant festive flair flamenco groove let’s salsa tango|🕺🏻|man_dancing
 🕴️|person in suit levitating|business|🕴🏻|man_in_business_suit_levitating business_suit_levitating
@@ -574,7 +577,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🐱|cat face|animal kitten kitty pet||cat
 🐈|cat|animal animals cats kitten pet||cat2
 🐈‍⬛|black cat|animal feline halloween meow unlucky||black_cat
-🦁|lion|alpha animal face leo mane order rawr roar safari strong zodiac||lion_face lion
+🦁|lion|leo alpha animal face mane order rawr roar safari strong zodiac||lion_face lion
 🐯|tiger face|animal big cat predator||tiger
 🐅|tiger|animal big cat predator zoo||tiger2
 🐆|leopard|animal big cat predator zoo||leopard
@@ -587,16 +590,16 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🦌|deer|animal||deer
 🦬|bison|animal buffalo herd wisent||bison
 🐮|cow face|animal farm milk moo||cow
-🐂|ox|animal animals bull farm taurus zodiac||ox
+🐂|ox|taurus animal animals bull farm zodiac||ox
 🐃|water buffalo|animal zoo||water_buffalo
 🐄|cow|animal animals farm milk moo||cow2
 🐷|pig face|animal bacon farm pork||pig
 🐖|pig|animal bacon farm pork sow||pig2
 🐗|boar|animal pig||boar
 🐽|pig nose|animal face farm smell snout||pig_nose
-🐏|ram|animal aries horns male sheep zodiac zoo||ram
+🐏|ram|aries animal horns male sheep zodiac zoo||ram
 🐑|ewe|animal baa farm female fluffy lamb sheep wool||sheep
-🐐|goat|animal capricorn farm milk zodiac||goat
+🐐|goat|capricorn animal farm milk zodiac||goat
 🐪|camel|animal desert dromedary hump one||dromedary_camel
 🐫|two-hump camel|animal bactrian desert two-hump||camel
 🦙|llama|alpaca animal guanaco vicuña wool||llama
@@ -651,17 +654,17 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🐊|crocodile|animal zoo||crocodile
 🐢|turtle|animal terrapin tortoise||turtle
 🦎|lizard|animal reptile||lizard
-🐍|snake|animal bearer ophiuchus serpent zodiac||snake
+🐍|snake|ophiuchus animal bearer serpent zodiac||snake
 🐲|dragon face|animal fairy fairytale tale||dragon_face
 🐉|dragon|animal fairy fairytale knights tale||dragon
 🦕|sauropod|brachiosaurus brontosaurus dinosaur diplodocus||sauropod
-🦖|T-Rex|dinosaur t-rex tyrannosaurus||t-rex
+🦖|T-Rex|tyrannosaurus dinosaur||t-rex
 🐳|spouting whale|animal beach face ocean||whale
 🐋|whale|animal beach ocean||whale2
 🐬|dolphin|animal beach flipper ocean||dolphin flipper
-🫍|orca|marine ocean whale||
+🫍|orca|marine ocean whale||orca
 🦭|seal|animal lion ocean sea||seal
-🐟|fish|animal dinner fishes fishing pisces zodiac||fish
+🐟|fish|pisces animal dinner fishes fishing zodiac||fish
 🐠|tropical fish|animal fishes||tropical_fish
 🐡|blowfish|animal fish||blowfish
 🦈|shark|animal fish||shark
@@ -676,12 +679,13 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🦪|oyster|diving pearl||oyster
 🐌|snail|animal escargot garden nature slug||snail
 🦋|butterfly|insect pretty||butterfly
+🫌|monarch butterfly|caterpillar change fragile hope insect metamorphosis migration transformation||
 🐛|bug|animal garden insect||bug
 🐜|ant|animal garden insect||ant
 🐝|honeybee|animal bee bumblebee honey insect nature spring||bee honeybee
 🪲|beetle|animal bug insect||beetle
 🐞|lady beetle|animal garden insect ladybird ladybug nature||ladybug lady_beetle
-🦗|cricket|animal bug grasshopper insect orthoptera||cricket
+🦗|cricket|orthoptera animal bug grasshopper insect||cricket
 🪳|cockroach|animal insect pest roach||cockroach
 🕷️|spider|animal insect||spider
 🕸️|spider web|||spider_web
@@ -693,7 +697,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 💐|bouquet|anniversary birthday date flower love plant romance||bouquet
 🌸|cherry blossom|flower plant spring springtime||cherry_blossom
 💮|white flower|||white_flower
-🪷|lotus|beauty buddhism calm flower hinduism peace purity serenity||lotus
+🪷|lotus|buddhism hinduism beauty calm flower peace purity serenity||lotus
 🏵️|rosette|plant||rosette
 🌹|rose|beauty elegant flower love plant red valentine||rose
 🥀|wilted flower|dying||wilted_flower
@@ -748,6 +752,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🌶️|hot pepper|||hot_pepper
 🫑|bell pepper|capsicum food vegetable||bell_pepper
 🥒|cucumber|food pickle vegetable||cucumber
+🫝|pickle|brine condiment cucumber ferment gherkin relish trouble||
 🥬|leafy green|bok burgers cabbage choy kale lettuce salad||leafy_green
 🥦|broccoli|cabbage wild||broccoli
 🧄|garlic|flavoring||garlic
@@ -795,7 +800,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🥫|canned food|can||canned_food
 🍱|bento box|food||bento
 🍘|rice cracker|food||rice_cracker
-🍙|rice ball|food japanese||rice_ball
+🍙|rice ball|japanese food||rice_ball
 🍚|cooked rice|food||rice
 🍛|curry rice|food||curry
 🍜|steaming bowl|chopsticks food noodle pho ramen soup||ramen
@@ -806,7 +811,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🍤|fried shrimp|prawn tempura||fried_shrimp
 🍥|fish cake with swirl|food pastry restaurant||fish_cake
 🥮|moon cake|autumn festival yuèbǐng||moon_cake
-🍡|dango|dessert japanese skewer stick sweet||dango
+🍡|dango|japanese dessert skewer stick sweet||dango
 🥟|dumpling|empanada gyōza jiaozi pierogi potsticker||dumpling
 🥠|fortune cookie|prophecy||fortune_cookie
 🥡|takeout box|chopsticks delivery food oyster pail||takeout_box
@@ -852,7 +857,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🫙|jar|condiment container empty nothing sauce store||jar
 🏺|amphora|aquarius cooking drink jug tool weapon zodiac||amphora
 
-🌍|globe showing Europe-Africa|earth europe-africa world||earth_africa
+🌍|globe showing Europe-Africa|europe-africa earth world||earth_africa
 🌎|globe showing Americas|earth world||earth_americas
 🌏|globe showing Asia-Australia|asia-australia earth world||earth_asia
 🌐|globe with meridians|earth internet web world worldwide||globe_with_meridians
@@ -861,7 +866,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🧭|compass|direction magnetic navigation orienteering||compass
 🏔️|snow-capped mountain|cold snow-capped||snow_capped_mountain mountain_snow
 ⛰️|mountain|||mountain
-🛘|landslide|avalanche danger disaster earthquake mountain mudslide rocks||
+🛘|landslide|avalanche danger disaster earthquake mountain mudslide rocks||landslide
 🌋|volcano|eruption mountain nature||volcano
 🗻|mount fuji|mountain nature||mount_fuji
 🏕️|camping|||camping
@@ -882,7 +887,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🏡|house with garden|building country heart home ranch settle simple suburban suburbia where||house_with_garden
 🏢|office building|city cubical job||office
 🏣|Japanese post office|building||post_office
-🏤|post office|building european||european_post_office
+🏤|post office|european building||european_post_office
 🏥|hospital|building doctor medicine||hospital
 🏦|bank|building||bank
 🏨|hotel|building||hotel
@@ -892,16 +897,16 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🏬|department store|building||department_store
 🏭|factory|building||factory
 🏯|Japanese castle|building||japanese_castle
-🏰|castle|building european||european_castle
+🏰|castle|european building||european_castle
 💒|wedding|chapel hitched nuptials romance||wedding
 🗼|Tokyo tower|||tokyo_tower
 🗽|Statue of Liberty|new ny nyc york||statue_of_liberty
-⛪|church|bless chapel christian cross religion||church
-🕌|mosque|islam masjid muslim religion||mosque
+⛪|church|christian bless chapel cross religion||church
+🕌|mosque|muslim islam masjid religion||mosque
 🛕|hindu temple|||hindu_temple
 🕍|synagogue|jew jewish judaism religion temple||synagogue
 ⛩️|shinto shrine|religion||shinto_shrine
-🕋|kaaba|hajj islam muslim religion umrah||kaaba
+🕋|kaaba|muslim hajj islam religion umrah||kaaba
 ⛲|fountain|||fountain
 ⛺|tent|camping||tent
 🌁|foggy|fog||foggy
@@ -969,6 +974,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🚦|vertical traffic light|drove intersection signal stop stoplight||vertical_traffic_light
 🛑|stop sign|octagonal||octagonal_sign stop_sign
 🚧|construction|barrier||construction
+🛙|lighthouse|beacon enlightenment guidance hope light maritime navigation sea signal||
 ⚓|anchor|ship tool||anchor
 🛟|ring buoy|float life lifesaver preserver rescue safety save saver swim||ring_buoy
 ⛵|sailboat|boat resort sailing sea yacht||boat sailboat
@@ -990,7 +996,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🚡|aerial tramway|cable car gondola ropeway||aerial_tramway
 🛰️|satellite|space||satellite artificial_satellite
 🚀|rocket|launch rockets space travel||rocket
-🛸|flying saucer|aliens extra terrestrial ufo||flying_saucer
+🛸|flying saucer|ufo aliens extra terrestrial||flying_saucer
 🛎️|bellhop bell|hotel||bellhop_bell
 🧳|luggage|bag packing roller suitcase travel||luggage
 ⌛|hourglass done|sand time timer||hourglass
@@ -1068,6 +1074,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 ☃️|snowman|cold man snow||snowman snowman_with_snow
 ⛄|snowman without snow|cold man||snowman_without_snow snowman
 ☄️|comet|space||comet
+🪋|meteor|apocalypse falling fireball gravity rock space star||
 🔥|fire|af burn flame hot lit litaf tool||fire
 💧|droplet|cold comic drop nature sad sweat tear water weather||droplet
 🌊|water wave|nature ocean surf surfer surfing||ocean
@@ -1081,8 +1088,8 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🎈|balloon|birthday celebrate celebration||balloon
 🎉|party popper|awesome birthday celebrate celebration excited hooray tada woohoo||tada
 🎊|confetti ball|celebrate celebration party woohoo||confetti_ball
-🎋|tanabata tree|banner celebration japanese||tanabata_tree
-🎍|pine decoration|bamboo celebration japanese plant||bamboo
+🎋|tanabata tree|japanese banner celebration||tanabata_tree
+🎍|pine decoration|japanese bamboo celebration plant||bamboo
 🎎|Japanese dolls|celebration doll festival||dolls
 🎏|carp streamer|celebration||flags
 🎐|wind chime|bell celebration||wind_chime
@@ -1149,7 +1156,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 ♟️|chess pawn|dupe expendable||chess_pawn
 🃏|joker|card game wildcard||black_joker
 🀄|mahjong red dragon|game||mahjong
-🎴|flower playing cards|card game japanese||flower_playing_cards
+🎴|flower playing cards|japanese card game||flower_playing_cards
 🎭|performing arts|actor actress art entertainment mask theater theatre thespian||performing_arts
 🖼️|framed picture|art frame museum painting||frame_with_picture framed_picture
 🎨|artist palette|art artsy arty colorful creative entertainment museum painter painting||art
@@ -1225,7 +1232,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 📻|radio|entertainment tbt video||radio
 🎷|saxophone|instrument music sax||saxophone
 🎺|trumpet|instrument music||trumpet
-🪊|trombone|brass instrument jazz music sad slide||
+🪊|trombone|brass instrument jazz music sad slide||trombone
 🪗|accordion|box concertina instrument music squeeze squeezebox||accordion
 🎸|guitar|instrument music strat||guitar
 🎹|musical keyboard|instrument music piano||musical_keyboard
@@ -1253,7 +1260,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🖲️|trackball|computer||trackball
 💽|computer disk|minidisk optical||minidisc
 💾|floppy disk|computer||floppy_disk
-💿|optical disk|blu-ray cd computer dvd||cd
+💿|optical disk|cd blu-ray computer dvd||cd
 📀|dvd|blu-ray cd computer disk optical||dvd
 🧮|abacus|calculation calculator||abacus
 🎥|movie camera|bollywood cinema film hollywood record||movie_camera
@@ -1291,7 +1298,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🏷️|label|tag||label
 🪙|coin|dollar euro gold metal money rich silver treasure||coin
 💰|money bag|bank bet billion cash cost dollar gold million moneybag paid paying pot rich win||moneybag
-🪎|treasure chest|gem gold jewels loot money prize silver valuables wealth||
+🪎|treasure chest|gem gold jewels loot money prize silver valuables wealth||treasure_chest
 💴|yen banknote|bank bill currency money note||yen
 💵|dollar banknote|bank bill currency money note||dollar
 💶|euro banknote|100 bank bill currency money note rich||euro
@@ -1320,6 +1327,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🖌️|paintbrush|painting||lower_left_paintbrush paintbrush
 🖍️|crayon|||lower_left_crayon crayon
 📝|memo|communication media notes pencil||memo pencil
+🪌|eraser|correction delete drawing erase error mistake remove rub undo writing||
 💼|briefcase|office||briefcase
 📁|file folder|||file_folder
 📂|open file folder|||open_file_folder
@@ -1349,6 +1357,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🔐|locked with key|bike closed lock secure||closed_lock_with_key
 🔑|key|keys lock major password unlock||key
 🗝️|old key|clue lock||old_key
+🪍|net with handle|catch collect mesh trap||
 🔨|hammer|home improvement repairs tool||hammer
 🪓|axe|ax chop hatchet split wood||axe
 ⛏️|pick|hammer mining tool||pick
@@ -1358,7 +1367,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 ⚔️|crossed swords|weapon||crossed_swords
 💣|bomb|boom comic dangerous explosion hot||bomb
 🪃|boomerang|rebound repercussion weapon||boomerang
-🏹|bow and arrow|archer archery sagittarius tool weapon zodiac||bow_and_arrow
+🏹|bow and arrow|sagittarius archer archery tool weapon zodiac||bow_and_arrow
 🛡️|shield|weapon||shield
 🪚|carpentry saw|carpenter cut lumber tool trim||carpentry_saw
 🔧|wrench|home improvement spanner tool||wrench
@@ -1366,7 +1375,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🔩|nut and bolt|home improvement tool||nut_and_bolt
 ⚙️|gear|cog cogwheel tool||gear
 🗜️|clamp|compress tool vice||compression clamp
-⚖️|balance scale|justice libra scales tool weight zodiac||scales balance_scale
+⚖️|balance scale|libra justice scales tool weight zodiac||scales balance_scale
 🦯|white cane|accessibility blind probing||probing_cane
 🔗|link|links||link
 ⛓️‍💥|broken chain|break breaking cuffs freedom||broken_chain
@@ -1420,20 +1429,20 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🪦|headstone|cemetery dead grave graveyard memorial rip tomb tombstone||headstone
 ⚱️|funeral urn|ashes death||funeral_urn
 🧿|nazar amulet|bead blue charm evil-eye talisman||nazar_amulet
-🪬|hamsa|amulet fatima fortune guide hand mary miriam palm protect protection||hamsa
+🪬|hamsa|fatima mary miriam amulet fortune guide hand palm protect protection||hamsa
 🗿|moai|face moyai statue stoneface travel||moyai
 🪧|placard|card demonstration notice picket plaque protest sign||placard
-🪪|identification card|credentials document id license security||identification_card
+🪪|identification card|id credentials document license security||identification_card
 
 🏧|ATM sign|automated bank cash money teller||atm
 🚮|litter in bin sign|litterbin||put_litter_in_its_place
 🚰|potable water|drinking||potable_water
 ♿|wheelchair symbol|access handicap||wheelchair
-🚹|men’s room|bathroom lavatory man restroom toilet wc||mens
-🚺|women’s room|bathroom lavatory restroom toilet wc woman||womens
-🚻|restroom|bathroom lavatory toilet wc||restroom
+🚹|men’s room|wc bathroom lavatory man restroom toilet||mens
+🚺|women’s room|wc bathroom lavatory restroom toilet woman||womens
+🚻|restroom|wc bathroom lavatory toilet||restroom
 🚼|baby symbol|changing||baby_symbol
-🚾|water closet|bathroom lavatory restroom toilet wc||wc
+🚾|water closet|wc bathroom lavatory restroom toilet||wc
 🛂|passport control|||passport_control
 🛃|customs|packing||customs
 🛄|baggage claim|arrived bags case checked journey packing plane ready travel trip||baggage_claim
@@ -1478,13 +1487,13 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 ✡️|star of David|jew jewish judaism religion||star_of_david
 ☸️|wheel of dharma|buddhist religion||wheel_of_dharma
 ☯️|yin yang|difficult lives religion tao taoist total yinyang||yin_yang
-✝️|latin cross|christ christian religion||latin_cross
+✝️|latin cross|christian christ religion||latin_cross
 ☦️|orthodox cross|christian religion||orthodox_cross
-☪️|star and crescent|islam muslim ramadan religion||star_and_crescent
+☪️|star and crescent|muslim islam ramadan religion||star_and_crescent
 ☮️|peace symbol|healing peaceful||peace_symbol
 🕎|menorah|candelabrum candlestick hanukkah jewish judaism religion||menorah_with_nine_branches menorah
 🔯|dotted six-pointed star|fortune jewish judaism six-pointed||six_pointed_star
-🪯|khanda|deg fateh khalsa religion sikh sikhism tegh||khanda
+🪯|khanda|deg fateh khalsa sikh sikhism tegh religion||khanda
 ♈|Aries|horoscope ram zodiac||aries
 ♉|Taurus|bull horoscope ox zodiac||taurus
 ♊|Gemini|horoscope twins zodiac||gemini
@@ -1492,7 +1501,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 ♌|Leo|horoscope lion zodiac||leo
 ♍|Virgo|horoscope zodiac||virgo
 ♎|Libra|balance horoscope justice scales zodiac||libra
-♏|Scorpio|horoscope scorpion scorpius zodiac||scorpius
+♏|Scorpio|scorpius horoscope scorpion zodiac||scorpius
 ♐|Sagittarius|archer horoscope zodiac||sagittarius
 ♑|Capricorn|goat horoscope zodiac||capricorn
 ♒|Aquarius|bearer horoscope water zodiac||aquarius
@@ -1536,8 +1545,8 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 ⁉️|exclamation question mark|! !? ? interrobang punctuation||interrobang
 ❓|red question mark|? punctuation||question
 ❔|white question mark|? outlined punctuation||grey_question
-❕|white exclamation mark|! outlined punctuation||grey_exclamation
-❗|red exclamation mark|! punctuation||exclamation heavy_exclamation_mark
+❕|white exclamation mark|! bang outlined punctuation||grey_exclamation
+❗|red exclamation mark|! bang punctuation||exclamation heavy_exclamation_mark
 〰️|wavy dash|punctuation||wavy_dash
 💱|currency exchange|bank money||currency_exchange
 💲|heavy dollar sign|billion cash charge currency million money pay||heavy_dollar_sign
@@ -1596,7 +1605,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🆗|OK button|okay||ok
 🅿️|P button|parking||parking
 🆘|SOS button|help||sos
-🆙|UP! button|mark up||up
+🆙|UP! button|up mark||up
 🆚|VS button|versus||vs
 🈁|Japanese “here” button|here katakana||koko
 🈂️|Japanese “service charge” button|charge katakana service||sa
@@ -1652,12 +1661,12 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 
 🏁|chequered flag|checkered finish flags game race racing sport win||checkered_flag
 🚩|triangular flag|construction golf post||triangular_flag_on_post
-🎌|crossed flags|celebration cross japanese||crossed_flags
+🎌|crossed flags|japanese celebration cross||crossed_flags
 🏴|black flag|waving||waving_black_flag black_flag
 🏳️|white flag|waving||waving_white_flag white_flag
 🏳️‍🌈|rainbow flag|bisexual gay genderqueer glbt glbtq lesbian lgbt lgbtq lgbtqia pride queer trans transgender||rainbow-flag rainbow_flag
 🏳️‍⚧️|transgender flag|blue light pink white||transgender_flag
-🏴‍☠️|pirate flag|jolly plunder roger treasure||pirate_flag
+🏴‍☠️|pirate flag|jolly roger plunder treasure||pirate_flag
 🇦🇨|flag: Ascension Island|ac||flag-ac ascension_island
 🇦🇩|flag: Andorra|ad||flag-ad andorra
 🇦🇪|flag: United Arab Emirates|ae||flag-ae united_arab_emirates
@@ -1759,7 +1768,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🇬🇼|flag: Guinea-Bissau|gw||flag-gw guinea_bissau
 🇬🇾|flag: Guyana|gy||flag-gy guyana
 🇭🇰|flag: Hong Kong SAR China|hk||flag-hk hong_kong
-🇭🇲|flag: Heard & McDonald Islands|hm||flag-hm heard_mcdonald_islands
+🇭🇲|flag: Heard Island & McDonald Islands|hm||flag-hm heard_mcdonald_islands
 🇭🇳|flag: Honduras|hn||flag-hn honduras
 🇭🇷|flag: Croatia|hr||flag-hr croatia
 🇭🇹|flag: Haiti|ht||flag-ht haiti
@@ -1863,7 +1872,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🇸🇩|flag: Sudan|sd||flag-sd sudan
 🇸🇪|flag: Sweden|se||flag-se sweden
 🇸🇬|flag: Singapore|sg||flag-sg singapore
-🇸🇭|flag: St. Helena|sh||flag-sh st_helena
+🇸🇭|flag: St. Helena, Ascension & Tristan da Cunha|sh||flag-sh st_helena
 🇸🇮|flag: Slovenia|si||flag-si slovenia
 🇸🇯|flag: Svalbard & Jan Mayen|sj||flag-sj svalbard_jan_mayen
 🇸🇰|flag: Slovakia|sk||flag-sk slovakia
@@ -1881,7 +1890,7 @@ var g=`😀|grinning face|cheerful cheery grin happy laugh nice smile smiling te
 🇹🇦|flag: Tristan da Cunha|ta||flag-ta tristan_da_cunha
 🇹🇨|flag: Turks & Caicos Islands|tc||flag-tc turks_caicos_islands
 🇹🇩|flag: Chad|td||flag-td chad
-🇹🇫|flag: French Southern Territories|tf||flag-tf french_southern_territories
+🇹🇫|flag: French Southern and Antarctic Lands|tf||flag-tf french_southern_territories
 🇹🇬|flag: Togo|tg||flag-tg togo
 🇹🇭|flag: Thailand|th||flag-th thailand
 🇹🇯|flag: Tajikistan|tj||flag-tj tajikistan
