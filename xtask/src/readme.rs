@@ -58,7 +58,7 @@ const GROWING: &str = "docs/operate/growing.md";
 
 /// Packages that the Python programs on these pages import. Apprise brings `requests`.
 const PACKAGES: &[&str] =
-    &["pyjwt==2.15.1", "cryptography==51.0.1", "apprise==2.4.0", "standardwebhooks==1.4.2"];
+    &["pyjwt==2.16.0", "cryptography==51.0.1", "apprise==2.5.1", "standardwebhooks==1.4.2"];
 
 /// Runs all marked blocks of all pages in order, or only those of the given pages.
 pub(crate) fn run(pages: &[String]) -> Result<Tally> {

@@ -45,8 +45,9 @@ async function withNodeApn({ app, token }, payload, expiry) {
 }
 
 async function withFirebaseAdmin({ app, token }, payload) {
-  const admin = library("FIREBASE_MODULES", "firebase-admin");
-  const messaging = admin.initializeApp({ credential: admin.credential.cert(FCM[app]) }, payload.type).messaging();
+  const { cert, initializeApp } = library("FIREBASE_MODULES", "firebase-admin/app");
+  const { getMessaging } = library("FIREBASE_MODULES", "firebase-admin/messaging");
+  const messaging = getMessaging(initializeApp({ credential: cert(FCM[app]) }, payload.type));
   const data = { ...payload, seq: `${payload.seq}`, badge: `${payload.badge}` };
   const android = { priority: payload.type === "removal" ? "normal" : "high", ttl: 86_400_000 };
   assert.ifError((await messaging.sendEach([{ token, data, android }])).responses[0].error);

@@ -23,7 +23,8 @@ const checks = {
 
 // Loading them later would keep the stand-ins from answering.
 library("APN_MODULES", "@parse/node-apn");
-library("FIREBASE_MODULES", "firebase-admin");
+library("FIREBASE_MODULES", "firebase-admin/app");
+library("FIREBASE_MODULES", "firebase-admin/messaging");
 
 let failed = 0;
 async function run([name, check]) {

@@ -18,7 +18,7 @@ const CHECKS: [&str; 6] = ["contents", "image", "network", "release", "deb", "ch
 const KUBERNETES: [&str; 4] =
     ["kubernetes-server=1.34", "kubernetes-client=1.34", "kubernetes-helm=4.2", "etcd=3.4.16"];
 const COMPOSE: &str = "docker-compose=5.5.1";
-const CYCLONEDX: &str = "cyclonedx-python-lib[json-validation]==11.12.0";
+const CYCLONEDX: &str = "cyclonedx-python-lib[json-validation]==11.14.0";
 
 /// Runs the named checks, or all of them.
 pub fn run(names: &[String]) -> Result<Tally> {

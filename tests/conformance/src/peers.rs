@@ -10,7 +10,7 @@ use throng_rig::tally::Tally;
 use throng_rig::{file, npm, python};
 
 /// Exact versions, so that failures are caused by our changes.
-const PACKAGES: &[&str] = &["websockets==17.4", "aioquic==1.7.2"];
+const PACKAGES: &[&str] = &["websockets==17.4", "aioquic==1.12.0"];
 const FOLDER: &str = "tests/peers";
 
 /// The environment of the scripts.

@@ -10,9 +10,9 @@ use throng_rig::programs::THRONG;
 use throng_rig::tally::Tally;
 
 /// Exact versions, so that failures are caused by our changes.
-const JOSE: &str = "jose@5.10.0";
+const JOSE: &str = "jose@6.3.3";
 const APN: &str = "@parse/node-apn@8.2.0";
-const FIREBASE: &str = "firebase-admin@13.10.0";
+const FIREBASE: &str = "firebase-admin@14.7.0";
 
 /// Notifies `--people N`.
 pub fn run(args: &[String]) -> Result<Tally> {

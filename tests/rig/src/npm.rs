@@ -12,7 +12,7 @@ use crate::file;
 use crate::process::run;
 use crate::python::made_once;
 
-const BUN: &str = "1.4.5";
+const BUN: &str = "1.5.0";
 
 /// The folder of the TypeScript SDK.
 pub const SDK: &str = "clients/typescript";

@@ -9,7 +9,7 @@ use anyhow::{Context, Result};
 use throng_rig::npm;
 use throng_rig::process::Process;
 
-const WS: &str = "ws@8.23.0";
+const WS: &str = "ws@8.23.4";
 
 /// A runtime and the script that it runs.
 pub(super) struct Peer {

@@ -11,7 +11,7 @@ use throng_rig::{file, python};
 use super::authority::Authority;
 use super::check::Check;
 
-pub(super) const PACKAGE: &str = "sslyze==6.3.1";
+pub(super) const PACKAGE: &str = "sslyze==7.1.0";
 /// Time limit. A scan takes about a second.
 const RUN_MAX: Duration = Duration::from_secs(60);
 
@@ -42,7 +42,7 @@ pub(super) fn scan(port: &str, authority: &Authority) -> Result<Vec<Check>> {
     let report = authority.file("sslyze.json");
     let mut command = Command::new(python);
     command.args(["-W", "ignore", "-m", "sslyze", "--quiet", "--json_out", &report]).args(SCANS);
-    command.args(["--mozilla_config", "modern", "--certinfo_ca_file", &authority.certificate()]);
+    command.args(["--tls_config", "modern", "--certinfo_ca_file", &authority.certificate()]);
     command.arg(format!("localhost:{port}")).stdin(Stdio::null()).stdout(Stdio::null());
     // The exit code only shows whether the configuration is "modern".
     let is_modern = run_within(&mut command, RUN_MAX)?.success();
