@@ -95,7 +95,9 @@ impl Programs {
         let run = |load: &[&str]| {
             let duration = format!("--duration={}s", self.seconds);
             let load = load.iter().map(|word| (*word).to_owned()).chain([duration]);
-            generator::report(&self.loadgen, &Vec::from_iter(args.iter().cloned().chain(load)), targets)
+            // Latency includes the generator's own delay, so that can only make a result worse.
+            let args = Vec::from_iter(args.iter().cloned().chain(load));
+            generator::report_untimed(&self.loadgen, &args, targets)
         };
         let used = || servers.iter().map(|&pid| cpu_seconds(pid)).sum::<Result<f64>>();
         let report = run(&["--find-max", "--unloaded", UNLOADED_PER_S])?;
