@@ -15,38 +15,10 @@ __attribute__((visibility("hidden"))) unsigned arc4random(void) {
 }
 "#;
 
-/// mimalloc has no setting for this at run time (docs/decisions/0010).
-const NO_LARGE_PAGES: &str = "-DMI_ENABLE_LARGE_PAGES=0";
-
 fn main() -> io::Result<()> {
     println!("cargo::rerun-if-env-changed=RUSTC_LINKER");
-    println!("cargo::rerun-if-env-changed=CFLAGS");
     let folder = PathBuf::from(env::var_os("OUT_DIR").expect("cargo sets it"));
-    if !env::var("CFLAGS").is_ok_and(|flags| flags.contains(NO_LARGE_PAGES)) {
-        replace_allocator(&folder)?;
-    }
     link_statically(&folder)
-}
-
-/// Compiles mimalloc again with our flag, because `cargo install --git` does not read `.cargo/config.toml`. The linker gets
-/// this copy first, and then needs nothing from that of the crate. With `MIMALLOC_VERBOSE=1`, it prints its build type.
-fn replace_allocator(folder: &Path) -> io::Result<()> {
-    let headers = PathBuf::from(env::var_os("DEP_MIMALLOC_INCLUDE_DIR").expect("libmimalloc-sys sets it"));
-    let mut compile = compiler();
-    compile.args(["-O3", "-fPIC", "-ftls-model=initial-exec", "-ffunction-sections", "-fdata-sections"]);
-    compile.args([
-        NO_LARGE_PAGES,
-        "-DMI_CMAKE_BUILD_TYPE=no_large_pages",
-        "-DMI_DEBUG=0",
-        "-DMI_BUILD_RELEASE",
-        "-DNDEBUG",
-    ]);
-    compile.arg("-I").arg(&headers).arg("-c").arg(headers.join("../src/static.c"));
-    run(compile.current_dir(folder))?;
-    run(Command::new("ar").current_dir(folder).args(["crs", "liballocator.a", "static.o"]))?;
-    println!("cargo::rustc-link-search=native={}", folder.display());
-    println!("cargo::rustc-link-lib=static:+whole-archive=allocator");
-    Ok(())
 }
 
 /// Links the C++ library and the unwinder statically, so that the program needs only glibc (docs/decisions/0061).

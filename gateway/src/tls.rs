@@ -7,7 +7,7 @@ mod tickets;
 use std::path::Path;
 use std::sync::Arc;
 
-use rustls::crypto::{CryptoProvider, ring};
+use rustls::crypto::CryptoProvider;
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use rustls::server::{NoServerSessionStorage, ResolvesServerCert};
@@ -117,7 +117,11 @@ impl Certificate {
     }
 
     fn certified(&self) -> Result<CertifiedKey, CertificateError> {
-        Ok(CertifiedKey::from_der(self.chain.clone(), self.key.clone_key(), &ring::default_provider())?)
+        Ok(CertifiedKey::from_der(
+            self.chain.clone(),
+            self.key.clone_key(),
+            &throng_runtime::tls::provider(),
+        )?)
     }
 }
 
@@ -128,7 +132,7 @@ fn life_of(certificate: &CertifiedKey) -> Result<CertificateLife, rustls::Error>
 
 /// Returns the cipher suites offered over TCP.
 fn tcp_provider() -> CryptoProvider {
-    let mut provider = ring::default_provider();
+    let mut provider = throng_runtime::tls::provider();
     // Idle sessions keep only their secrets and derive the keys again for each record. With SHA-384 that takes 3.5 µs
     // instead of 1.2 µs, for a cipher that is stronger than the key exchange and the certificates.
     provider.cipher_suites.retain(|suite| suite.suite() != CipherSuite::TLS13_AES_256_GCM_SHA384);

@@ -9,7 +9,6 @@ use std::time::Duration;
 
 use quinn::crypto::rustls::QuicClientConfig;
 use rustls::ClientConfig;
-use rustls::crypto::ring::default_provider;
 use rustls::pki_types::ServerName;
 use throng_client_core::limits::HELD_MAX;
 use throng_client_core::{Endpoint, Scheme};
@@ -77,13 +76,18 @@ impl Dialer {
     /// # Errors
     /// Returns an error if the certificates cannot be read.
     pub fn new(roots: &Roots) -> io::Result<Self> {
-        let quic_tls = tls::tls_config(roots, default_provider(), Some(tls::ALPN_QUIC))?;
+        #[expect(
+            deprecated,
+            reason = "ring lacks post-quantum key exchange, but is the only provider of the workspace"
+        )]
+        let provider = rustls::crypto::ring::default_provider();
+        let quic_tls = tls::tls_config(roots, provider.clone(), Some(tls::ALPN_QUIC))?;
         let quic_tls = QuicClientConfig::try_from(quic_tls).map_err(io::Error::other)?;
         let mut quic = quinn::ClientConfig::new(Arc::new(quic_tls));
         quic.transport_config(Arc::new(lean_transport()));
         Ok(Self {
             shared: Arc::new(Shared { quic, endpoint_v4: OnceLock::new(), endpoint_v6: OnceLock::new() }),
-            tcp_tls: tls::tls_config(roots, default_provider(), None)?,
+            tcp_tls: tls::tls_config(roots, provider, None)?,
             reach_timeout: REACH_TIMEOUT,
         })
     }

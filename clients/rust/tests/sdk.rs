@@ -50,6 +50,10 @@ fn certificate(name: &str, alpn: &[&[u8]]) -> (PathBuf, rustls::ServerConfig) {
     let file = std::env::temp_dir().join(format!("throng-sdk-{}-{name}.pem", std::process::id()));
     std::fs::write(&file, made.cert.pem()).expect("written");
     let key = rustls::pki_types::PrivateKeyDer::Pkcs8(made.signing_key.serialize_der().into());
+    #[expect(
+        deprecated,
+        reason = "ring lacks post-quantum key exchange, but is the only provider of the workspace"
+    )]
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     let mut config = rustls::ServerConfig::builder_with_provider(provider)
         .with_protocol_versions(&[&rustls::version::TLS13])

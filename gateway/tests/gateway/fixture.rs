@@ -106,7 +106,7 @@ pub(crate) fn client_tls(identity: &Identity, alpn: &[u8]) -> rustls::ClientConf
 
 /// Returns a client configuration that trusts this certificate.
 pub(crate) fn client_of(root: &CertificateDer<'static>, alpn: &[u8]) -> rustls::ClientConfig {
-    trusting(rustls::crypto::ring::default_provider(), root, alpn)
+    trusting(throng_runtime::tls::provider(), root, alpn)
 }
 
 /// Does the same with a given provider.

@@ -31,7 +31,6 @@ use std::rc::Rc;
 use std::sync::Arc;
 use std::time::Duration;
 
-use rustls::crypto::ring;
 use serde::{Deserialize, Serialize};
 use throng_base::{Instant, TimerWheel};
 use throng_client::{ALPN_QUIC, Roots};
@@ -149,7 +148,7 @@ impl Fleet {
         let sockets = Sockets::new(backend)?;
         let waker = Waker::new()?;
         sockets.poller().register(&waker, WAKER, Interest::Read)?;
-        let tls = tickets::configs(&*verify::config(roots, ring::default_provider(), None)?);
+        let tls = tickets::configs(&*verify::config(roots, throng_runtime::tls::provider(), None)?);
         Ok(Self {
             sockets,
             interrupt: Interrupt::watch(waker.clone())?,

@@ -87,15 +87,13 @@ mod tests {
     use std::sync::atomic::{AtomicUsize, Ordering};
     use std::time::Duration;
 
-    use rustls::crypto::ring::default_provider;
-
     use super::*;
 
     #[test]
     fn a_verified_chain_is_cached_for_its_name_only_and_not_forever() {
         let calls = Arc::new(AtomicUsize::new(0));
         let counted = Arc::clone(&calls);
-        let algorithms = default_provider().signature_verification_algorithms;
+        let algorithms = throng_runtime::tls::provider().signature_verification_algorithms;
         let verifier = server_verifier(algorithms, move |own, _, _, _| {
             counted.fetch_add(1, Ordering::Relaxed);
             if own.is_empty() { Err(Error::General("empty".into())) } else { Ok(()) }

@@ -25,7 +25,7 @@ fn server(authority: &Authority, host: &str) -> ServerConnection {
     let key = KeyPair::generate().expect("a key");
     let params = CertificateParams::new([host.to_owned()]).expect("a name");
     let chain = vec![params.signed_by(&key, authority).expect("signed").der().clone()];
-    let config = ServerConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()))
+    let config = ServerConfig::builder_with_provider(Arc::new(throng_runtime::tls::provider()))
         .with_safe_default_protocol_versions()
         .expect("ring supports them")
         .with_no_client_auth()

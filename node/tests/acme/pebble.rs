@@ -110,7 +110,7 @@ impl Pebble {
 
 /// Returns the certificate of a server and its answer, if the certificate is valid for `name` under `root`.
 pub(super) fn get(address: &str, name: &str, root: &Path, path: &str) -> Option<(Vec<u8>, String)> {
-    let config = tls_config(&Roots::Files(vec![root.into()]), rustls::crypto::ring::default_provider(), None);
+    let config = tls_config(&Roots::Files(vec![root.into()]), throng_runtime::tls::provider(), None);
     let session = ClientConnection::new(config.expect("a root"), name.to_owned().try_into().expect("a name"));
     let mut stream = StreamOwned::new(session.ok()?, TcpStream::connect(address).ok()?);
     let mut answer = Vec::new();

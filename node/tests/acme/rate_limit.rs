@@ -16,7 +16,7 @@ const PROBLEM: &str = r#"{"type": "urn:ietf:params:acme:error:rateLimited", "sta
 fn refuse_once(retry_after: &'static str) -> (u16, String) {
     let identity = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()]).expect("a certificate");
     let key = PrivatePkcs8KeyDer::from(identity.signing_key.serialize_der());
-    let config = ServerConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()))
+    let config = ServerConfig::builder_with_provider(Arc::new(throng_runtime::tls::provider()))
         .with_protocol_versions(&[&rustls::version::TLS12])
         .expect("ring has it")
         .with_no_client_auth()

@@ -48,7 +48,7 @@ fn connect_tls(node: &Node, data: &Path) -> StreamOwned<ClientConnection, TcpStr
     let certificate =
         CertificateDer::from_pem_file(data.join("keys/dev-cert.pem")).expect("the node made it");
     roots.add(certificate).expect("a certificate");
-    let config = ClientConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()))
+    let config = ClientConfig::builder_with_provider(Arc::new(throng_runtime::tls::provider()))
         .with_protocol_versions(&[&rustls::version::TLS13])
         .expect("ring has it")
         .with_root_certificates(roots)

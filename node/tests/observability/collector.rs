@@ -31,7 +31,10 @@ impl Collector {
     pub(super) fn with_tls() -> (Self, String) {
         let made = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()]).expect("a certificate");
         let key = PrivatePkcs8KeyDer::from(made.signing_key.serialize_der());
-        let config = ServerConfig::builder().with_no_client_auth();
+        let config = ServerConfig::builder_with_provider(throng_runtime::tls::provider().into())
+            .with_safe_default_protocol_versions()
+            .expect("ring has them")
+            .with_no_client_auth();
         let config =
             config.with_single_cert(vec![made.cert.der().clone()], key.into()).expect("a matching key");
         (Self::start(Some(Arc::new(config))), made.cert.pem())

@@ -126,6 +126,10 @@ pub fn tls_config() -> io::Result<Arc<ClientConfig>> {
     if roots.is_empty() {
         tracing::warn!(errors = ?found.errors, "no trusted certificates on this system, so https requests will fail");
     }
+    #[expect(
+        deprecated,
+        reason = "ring lacks post-quantum key exchange, but is the only provider of the workspace"
+    )]
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     let config = ClientConfig::builder_with_provider(provider)
         .with_protocol_versions(&[&rustls::version::TLS13, &rustls::version::TLS12])

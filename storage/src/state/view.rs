@@ -87,7 +87,7 @@ struct Place(Arc<AtomicUsize>);
 impl Place {
     fn take(open: &Arc<AtomicUsize>) -> Result<Self, StateError> {
         let taken = open
-            .fetch_update(Ordering::AcqRel, Ordering::Acquire, |open| (open < VIEWS_MAX).then_some(open + 1));
+            .try_update(Ordering::AcqRel, Ordering::Acquire, |open| (open < VIEWS_MAX).then_some(open + 1));
         match taken {
             Ok(_) => Ok(Self(Arc::clone(open))),
             Err(_) => Err(StateError(format!("{VIEWS_MAX} views are open already"))),

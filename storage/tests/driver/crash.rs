@@ -35,7 +35,7 @@ fn victim() {
         Report::Fatal(why) => panic!("{why}"),
     });
     let flusher = flusher.expect("a thread can be started");
-    for index in first.. {
+    for index in first..u64::MAX {
         while log.submit(PersistToken(index), vec![record(0, 1, index, index..=index)]).is_err() {
             wait_for_room(&printed);
         }

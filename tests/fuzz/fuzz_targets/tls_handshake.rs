@@ -6,7 +6,6 @@
 use std::sync::{Arc, OnceLock};
 
 use libfuzzer_sys::fuzz_target;
-use rustls::crypto::ring;
 use rustls::pki_types::PrivatePkcs8KeyDer;
 use rustls::{ServerConfig, version};
 use throng_runtime::limits::TLS_CLIENT_HANDSHAKE_BYTES_MAX;
@@ -44,7 +43,7 @@ fn config() -> &'static Arc<ServerConfig> {
     CONFIG.get_or_init(|| {
         let made = rcgen::generate_simple_self_signed(vec!["localhost".to_owned()]).expect("made");
         let key = PrivatePkcs8KeyDer::from(made.signing_key.serialize_der());
-        let mut config = ServerConfig::builder_with_provider(Arc::new(ring::default_provider()))
+        let mut config = ServerConfig::builder_with_provider(Arc::new(throng_runtime::tls::provider()))
             .with_protocol_versions(&[&version::TLS13])
             .expect("ring has it")
             .with_no_client_auth()

@@ -23,7 +23,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::rand::{SecureRandom, SystemRandom};
 use web_push_native::Auth;
 use web_push_native::p256::SecretKey;
-use web_push_native::p256::elliptic_curve::sec1::ToEncodedPoint;
+use web_push_native::p256::elliptic_curve::sec1::ToSec1Point;
 
 pub use failures::Failure;
 
@@ -130,7 +130,7 @@ impl PushService {
     pub fn subscribe(&self) -> io::Result<Subscription> {
         let key = draw_key()?;
         let auth = random::<16>()?;
-        let public = URL_SAFE_NO_PAD.encode(key.public_key().to_encoded_point(false).as_bytes());
+        let public = URL_SAFE_NO_PAD.encode(key.public_key().to_sec1_point(false).as_bytes());
         let mut shared = self.lock();
         let number = shared.browsers.len() as u64 + 1;
         shared.browsers.insert(number, Browser { key, auth: Auth::from(auth), refusal: None });

@@ -45,7 +45,7 @@ impl Payer {
     /// Also limits the device, so that a stolen token cannot silence the others.
     #[must_use]
     pub fn on(self, device: DeviceId) -> Self {
-        Self { device: Some(device).filter(|_| self.has_reserve), ..self }
+        Self { device: self.has_reserve.then_some(device), ..self }
     }
 
     /// Selects another balance of the same size. The ordinary one is 0.

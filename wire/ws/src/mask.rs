@@ -6,12 +6,11 @@ pub fn apply_mask(bytes: &mut [u8], key: [u8; 4]) -> [u8; 4] {
     // Process eight bytes at a time, which the compiler turns into vector instructions.
     let word = u32::from_ne_bytes(key);
     let wide = u64::from(word) << 32 | u64::from(word);
-    let mut chunks = bytes.chunks_exact_mut(8);
-    for chunk in &mut chunks {
-        let eight: [u8; 8] = (&*chunk).try_into().expect("chunks_exact_mut yields eight bytes");
-        chunk.copy_from_slice(&(u64::from_ne_bytes(eight) ^ wide).to_ne_bytes());
+    let (words, rest) = bytes.as_chunks_mut();
+    for eight in words {
+        *eight = (u64::from_ne_bytes(*eight) ^ wide).to_ne_bytes();
     }
-    for (i, byte) in chunks.into_remainder().iter_mut().enumerate() {
+    for (i, byte) in rest.iter_mut().enumerate() {
         *byte ^= key[i & 3];
     }
     let mut turned = key;

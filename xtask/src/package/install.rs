@@ -1,7 +1,6 @@
 //! Installs both programs from the last commit as someone without a checkout does, and runs them (docs/operate/install.md).
 
 use std::env;
-use std::path::Path;
 use std::process::Command;
 
 use anyhow::{Result, ensure};
@@ -30,7 +29,7 @@ pub(crate) fn run() -> Result<Tally> {
     process::run(&mut install)?;
     let programs = root.join("bin");
     for name in ["throng", "throng-loadgen"] {
-        check_libraries(&programs.join(name))?;
+        tree::glibc_minor(&line_of("objdump", &["-p", &programs.join(name).to_string_lossy()])?)?;
     }
     let node = Server::start(&programs.join("throng"), &[])?;
     ensure!(
@@ -40,13 +39,4 @@ pub(crate) fn run() -> Result<Tally> {
     let mut guides = Command::new(env::current_exe()?);
     guides.args(["readme", "docs/use/http.md", "docs/use/files.md", "docs/operate/operations.md"]);
     Ok(Tally::one(process::succeeds(guides.env("THRONG_PROGRAMS", programs).env_remove("THRONG_BIN"))?))
-}
-
-/// Checks what `node/build.rs` has done.
-fn check_libraries(program: &Path) -> Result<()> {
-    tree::glibc_minor(&line_of("objdump", &["-p", &program.to_string_lossy()])?)?;
-    let said = Command::new(program).arg("--version").env("MIMALLOC_VERBOSE", "1").output()?;
-    let is_ours = String::from_utf8_lossy(&said.stderr).contains("no_large_pages");
-    ensure!(said.status.success() && is_ours, "{} lacks the allocator of node/build.rs", program.display());
-    Ok(())
 }

@@ -33,7 +33,7 @@ static SUITES: LazyLock<Vec<SupportedCipherSuite>> =
 
 /// Returns the crypto provider for the TLS configurations of QUIC servers and clients: ring, with compact keys.
 pub fn provider() -> CryptoProvider {
-    CryptoProvider { cipher_suites: SUITES.clone(), ..ring::default_provider() }
+    CryptoProvider { cipher_suites: SUITES.clone(), ..crate::tls::provider() }
 }
 
 /// Returns the suite with compact keys; `None` if it does not support QUIC.

@@ -21,7 +21,7 @@ use quinn_proto::{ConnectError, ConnectionId, Side, TransportError, TransportErr
 use ring::aead;
 use rustls::crypto::CryptoProvider;
 use rustls::pki_types::ServerName;
-use rustls::quic::{ClientConnection, Connection, KeyChange, Secrets, ServerConnection, Version};
+use rustls::quic::{ClientConnection, Connection, KeyChange, Secrets, ServerConnection, Space, Version};
 use rustls::{AlertDescription, CipherSuite, Tls13CipherSuite};
 
 use super::parameters::with_fewer_ids;
@@ -34,6 +34,8 @@ struct TlsSession {
     side: Side,
     /// Whether the ALPN of HTTP/3 has been agreed.
     is_http3: bool,
+    /// The packets in which the peer continues its handshake. quinn-proto refuses new bytes in earlier ones.
+    space: Space,
     initial: InitialSuite,
     /// `None` once the handshake is done and all of its output has been written.
     tls: Option<Box<Connection>>,
@@ -46,7 +48,15 @@ struct TlsSession {
 impl TlsSession {
     fn new(side: Side, initial: InitialSuite, tls: Connection) -> Box<Self> {
         let tls = Some(Box::new(tls));
-        Box::new(Self { side, is_http3: false, initial, tls, secrets: None, server_parameters: None })
+        Box::new(Self {
+            side,
+            is_http3: false,
+            space: Space::Initial,
+            initial,
+            tls,
+            secrets: None,
+            server_parameters: None,
+        })
     }
 
     /// Drops rustls' connection.
@@ -86,8 +96,11 @@ impl Session for TlsSession {
     /// Returns true once, and only for HTTP/3. quinn-proto then reports `HandshakeDataReady`.
     fn read_handshake(&mut self, bytes: &[u8]) -> Result<bool, TransportError> {
         match (&mut self.tls, self.side) {
-            (Some(tls), _) => match tls.read_hs(bytes) {
+            (Some(tls), _) => match tls.read_hs_in_space(bytes, self.space) {
                 Ok(()) => {
+                    if !tls.is_handshaking() {
+                        self.space = Space::ApplicationData;
+                    }
                     let is_news = !self.is_http3 && tls.alpn_protocol() == Some(throng_wire::http3::ALPN);
                     self.is_http3 |= is_news;
                     Ok(is_news)
@@ -114,7 +127,10 @@ impl Session for TlsSession {
     fn write_handshake(&mut self, out: &mut Vec<u8>) -> Option<Keys> {
         let tls = self.tls.as_mut()?;
         let keys = match tls.write_hs(out) {
-            Some(KeyChange::Handshake { keys }) => keys,
+            Some(KeyChange::Handshake { keys }) => {
+                self.space = Space::Handshake;
+                keys
+            }
             Some(KeyChange::OneRtt { keys, next }) => {
                 self.secrets = Some(next);
                 keys

@@ -60,7 +60,7 @@ impl Socket {
     /// Appends the datagrams received by one call; returns `false` if that has emptied the socket.
     pub(super) fn receive(&mut self, datagrams: &mut Vec<Datagram>) -> io::Result<bool> {
         let mut about = [RecvMeta::default(); QUIC_RECEIVE_BUFFERS];
-        let mut chunks = self.buffer.chunks_exact_mut(DATAGRAM_BYTES_MAX);
+        let mut chunks = self.buffer.as_chunks_mut::<DATAGRAM_BYTES_MAX>().0.iter_mut();
         let mut slices: [_; QUIC_RECEIVE_BUFFERS] =
             std::array::from_fn(|_| IoSliceMut::new(chunks.next().expect("the buffer has room for each")));
         let count = match self.state.recv(UdpSockRef::from(&self.udp), &mut slices, &mut about) {

@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use rustls::client::{Resumption, verify_server_cert_signed_by_trust_anchor};
-use rustls::crypto::{CryptoProvider, ring};
+use rustls::crypto::CryptoProvider;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
 use rustls::server::danger::ClientCertVerifier;
 use rustls::server::{NoServerSessionStorage, ParsedCertificate, WebPkiClientVerifier};
@@ -199,7 +199,7 @@ impl Credentials {
         let roots = roots(&files.authorities)?;
         let own = chain.first().expect("a file without a certificate was refused");
         let name = PeerName::of_certificate(own).map_err(|e| CredentialsError::Name(at.clone(), e))?;
-        let parts = Parts { provider: Arc::new(ring::default_provider()), roots: Arc::new(roots), name };
+        let parts = Parts { provider: Arc::new(crate::tls::provider()), roots: Arc::new(roots), name };
         let life = CertificateLife::of(own).map_err(unusable)?;
         if !life.contains(now().as_secs()) {
             return Err(CredentialsError::OutOfDate(at.clone(), life));

@@ -38,3 +38,12 @@ pub use server_verifier::server_verifier;
 pub use session::{Session, TlsError};
 pub use tunnel::{ALPN_ACME, Received, Tunnel};
 pub use watch::{CertificateWatch, FileWatch, Look};
+
+/// Returns the cryptography of all TLS connections.
+#[expect(
+    deprecated,
+    reason = "it lacks post-quantum key exchange, but our record layer and our QUIC keys are built on ring"
+)]
+pub fn provider() -> rustls::crypto::CryptoProvider {
+    rustls::crypto::ring::default_provider()
+}

@@ -4,7 +4,6 @@ use std::path::Path;
 use std::sync::Arc;
 
 use rustls::client::verify_server_cert_signed_by_trust_anchor;
-use rustls::crypto::ring;
 use rustls::server::ParsedCertificate;
 use rustls::{ClientConfig, version};
 
@@ -30,7 +29,7 @@ pub enum Trust {
 /// The file with the authorities cannot be used.
 pub fn client(authorities: &Path, trust: Trust) -> Result<Arc<ClientConfig>, CredentialsError> {
     let roots = roots(authorities)?;
-    let provider = Arc::new(ring::default_provider());
+    let provider = Arc::new(crate::tls::provider());
     let algorithms = provider.signature_verification_algorithms;
     let verifier = server_verifier(algorithms, move |end_entity, intermediates, _, now| {
         let parsed = ParsedCertificate::try_from(end_entity)?;

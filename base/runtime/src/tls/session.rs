@@ -135,7 +135,7 @@ impl Session {
 
     /// Returns rustls's connection after the handshake; `None` if there is unprocessed input.
     pub(super) fn into_side(self) -> Option<Side> {
-        Some(self.side).filter(|_| self.received.is_empty())
+        self.received.is_empty().then_some(self.side)
     }
 
     /// Returns the buffer for ciphertext. Append to it, then call [`Session::open`].

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use bytes::{BufMut, BytesMut};
 use rustls::client::Resumption;
-use rustls::crypto::{CryptoProvider, ring};
+use rustls::crypto::CryptoProvider;
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
 use rustls::{CipherSuite, RootCertStore, SupportedCipherSuite, version};
@@ -196,7 +196,7 @@ fn careless(authority: &Authority, dir: &Path, names: &[&str], odd: Odd) -> Sess
     let files = authority.write(dir, &authority.issue_odd(names, odd));
     let chain = vec![CertificateDer::from_pem_file(&files.certificate).expect("a certificate")];
     let key = PrivateKeyDer::from_pem_file(&files.key).expect("a key");
-    let parts = parts(&files, ring::default_provider());
+    let parts = parts(&files, provider());
     Session::dial(Arc::new(parts.dial(chain, key).expect("fits")), server_name("node-2")).expect("made")
 }
 
@@ -238,7 +238,7 @@ fn a_caller_without_any_certificate_is_refused() {
     let authority = Authority::new();
     let two = member(dir.path(), &authority, "node-2", Odd::default());
     let files = authority.write(&dir.path().join("caller"), &authority.issue(&[&name("node-1")]));
-    let parts = parts(&files, ring::default_provider());
+    let parts = parts(&files, provider());
     let mut config = rustls::ClientConfig::builder_with_provider(Arc::clone(&parts.provider))
         .with_protocol_versions(&[&version::TLS13])
         .expect("TLS 1.3")
@@ -319,7 +319,7 @@ fn no_flipped_bit_and_no_cut_in_a_handshake_gets_through_or_panics() {
 fn keys_are_updated_before_their_limit() {
     let dir = tempfile::tempdir().expect("a directory");
     let authority = Authority::new();
-    let mut provider = ring::default_provider();
+    let mut provider = provider();
     for suite in &mut provider.cipher_suites {
         let Some(original) = suite.tls13() else { continue };
         let mut common = rustls::CipherSuiteCommon {

@@ -5,7 +5,6 @@
 use std::io::{Read, Write};
 use std::sync::{Arc, Mutex, OnceLock};
 
-use rustls::crypto::ring;
 use rustls::pki_types::PrivatePkcs8KeyDer;
 use rustls::{
     ClientConfig, ClientConnection, ContentType, KeyLog, RootCertStore, ServerConfig, ServerConnection,
@@ -222,7 +221,7 @@ fn configs() -> Vec<(ServerConfig, Arc<ClientConfig>)> {
     let mut roots = RootCertStore::empty();
     roots.add(made.cert.der().clone()).expect("a certificate");
     let of = |suite| {
-        let mut provider = ring::default_provider();
+        let mut provider = throng_runtime::tls::provider();
         provider.cipher_suites = vec![suite];
         let provider = Arc::new(provider);
         let key = PrivatePkcs8KeyDer::from(made.signing_key.serialize_der());
@@ -240,7 +239,7 @@ fn configs() -> Vec<(ServerConfig, Arc<ClientConfig>)> {
             .with_no_client_auth();
         (server, Arc::new(client))
     };
-    ring::default_provider()
+    throng_runtime::tls::provider()
         .cipher_suites
         .into_iter()
         .filter(|suite| suite.tls13().is_some())

@@ -4,13 +4,12 @@
 use std::io;
 use std::sync::Arc;
 
-use rustls::crypto::ring::default_provider;
 use throng_client::{Dialer, Roots, tls_config};
 use throng_runtime::tls::server_verifier;
 
 pub(super) fn dialer() -> io::Result<Dialer> {
     let none = Roots::Files(Vec::new());
-    let provider = default_provider();
+    let provider = throng_runtime::tls::provider();
     let any_certificate = server_verifier(provider.signature_verification_algorithms, |_, _, _, _| Ok(()));
     let mut config = Arc::unwrap_or_clone(tls_config(&none, provider, None)?);
     config.dangerous().set_certificate_verifier(any_certificate);

@@ -393,7 +393,7 @@ impl Exchange {
         *sent_rows += rows.len();
         // After a batch that leaves a backlog, there is no pause.
         self.updates.drains[from.0 as usize].last =
-            Some(cx.now).filter(|_| lane.unsent.is_empty() && passes.is_empty());
+            (lane.unsent.is_empty() && passes.is_empty()).then_some(cx.now);
         let batch = self.updates.next_batch;
         self.updates.next_batch = (batch + 1) & (u64::MAX >> 2);
         let is_plain = is_plain(&rows, &decisions);

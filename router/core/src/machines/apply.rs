@@ -606,7 +606,7 @@ impl<S: StateRead> Machines<S> {
         for &(id, stored) in clear.rows.iter().filter(|(_, stored)| *stored > Seq(0)) {
             let Some(key) = self.find_own(shard, &id)? else { continue };
             let channel = self.channels.get(key).expect("it was found");
-            let last = Some(channel.head).filter(|_| !channel.is_large);
+            let last = (!channel.is_large).then_some(channel.head);
             self.shards[shard.0 as usize].outbox.clear(clear.dest, id, stored, last);
             self.flush.add(1, 64);
         }

@@ -48,7 +48,7 @@ fn operators_are_not_words() {
             query.chat,
             query.has_file,
             times.start.0,
-            Some(times.end.0).filter(|_| times.end != throng_wire::ServerTs::MAX),
+            (times.end != throng_wire::ServerTs::MAX).then_some(times.end.0),
         ]);
         assert_eq!(found, row);
     }

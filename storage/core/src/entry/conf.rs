@@ -147,8 +147,8 @@ impl Conf {
 
 fn decode_list(bytes: &mut &[u8]) -> Result<Vec<u64>, ConfError> {
     let len = usize::from(take(bytes, 1)?[0]);
-    let ids = take(bytes, 8 * len)?.chunks_exact(8);
-    let ids: Vec<u64> = ids.map(|id| u64::from_be_bytes(id.try_into().expect("chunks of 8"))).collect();
+    let (ids, _) = take(bytes, 8 * len)?.as_chunks();
+    let ids: Vec<u64> = ids.iter().copied().map(u64::from_be_bytes).collect();
     check_list(&ids)?;
     Ok(ids)
 }

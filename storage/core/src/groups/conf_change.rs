@@ -66,10 +66,10 @@ pub(super) fn decode(bytes: &[u8]) -> Result<Vec<Change>, ConfError> {
     if usize::from(count) > 2 * CONF_STEPS_MAX || steps.len() != STEP * usize::from(count) {
         return Err(ConfError("a change of a wrong length"));
     }
-    steps.chunks_exact(STEP).map(decode_step).collect()
+    steps.as_chunks().0.iter().map(decode_step).collect()
 }
 
-fn decode_step(step: &[u8]) -> Result<Change, ConfError> {
+fn decode_step(step: &[u8; STEP]) -> Result<Change, ConfError> {
     let peer = PeerId(u64::from_be_bytes(step[1..].try_into().expect("a step has 9 bytes")));
     if peer.node().0 == 0 {
         return Err(ConfError("node ids begin at 1"));

@@ -107,12 +107,12 @@ impl Trace {
     }
 
     fn fold_bytes(&mut self, content: &[u8]) {
-        let mut chunks = content.chunks_exact(8);
-        for chunk in &mut chunks {
-            self.fold(u64::from_le_bytes(chunk.try_into().expect("chunks of eight")));
+        let (words, remainder) = content.as_chunks();
+        for word in words {
+            self.fold(u64::from_le_bytes(*word));
         }
         let mut rest = [0; 8];
-        rest[..chunks.remainder().len()].copy_from_slice(chunks.remainder());
+        rest[..remainder.len()].copy_from_slice(remainder);
         self.fold(u64::from_le_bytes(rest));
     }
 

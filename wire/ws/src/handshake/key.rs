@@ -48,7 +48,7 @@ impl Key {
 /// Encodes base64 (RFC 4648 §4). `out` must have exactly the length of the padded form.
 fn encode_base64(bytes: &[u8], out: &mut [u8]) {
     assert_eq!(out.len(), bytes.len().div_ceil(3) * 4);
-    for (three, four) in bytes.chunks(3).zip(out.chunks_exact_mut(4)) {
+    for (three, four) in bytes.chunks(3).zip(out.as_chunks_mut::<4>().0) {
         let bits =
             three.iter().fold(0u32, |bits, byte| bits << 8 | u32::from(*byte)) << (8 * (3 - three.len()));
         for (i, digit) in four.iter_mut().enumerate() {

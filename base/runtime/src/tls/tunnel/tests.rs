@@ -4,7 +4,6 @@ use std::io::{Read, Write};
 use std::sync::Arc;
 
 use bytes::BytesMut;
-use rustls::crypto::ring;
 use rustls::pki_types::{PrivatePkcs8KeyDer, ServerName};
 use rustls::{
     AlertDescription, ClientConfig, ClientConnection, Connection, Error, HandshakeKind, RootCertStore,
@@ -26,13 +25,13 @@ fn localhost() -> ServerName<'static> {
 
 /// The suites of TLS 1.3. Other crates may compile in those of TLS 1.2.
 fn suites() -> Vec<SupportedCipherSuite> {
-    ring::default_provider().cipher_suites.into_iter().filter(|suite| suite.tls13().is_some()).collect()
+    crate::tls::provider().cipher_suites.into_iter().filter(|suite| suite.tls13().is_some()).collect()
 }
 
 fn configs(suites: &[SupportedCipherSuite]) -> (Arc<ServerConfig>, Arc<ClientConfig>) {
     let made = rcgen::generate_simple_self_signed(vec!["localhost".to_owned()]).expect("made");
     let key = PrivatePkcs8KeyDer::from(made.signing_key.serialize_der());
-    let mut provider = ring::default_provider();
+    let mut provider = crate::tls::provider();
     provider.cipher_suites = suites.to_vec();
     let provider = Arc::new(provider);
     let mut roots = RootCertStore::empty();

@@ -107,8 +107,11 @@ pub(crate) fn code(mut users: [(UserId, [u8; 32]); 2]) -> Result<String, Error> 
     let mut groups = Vec::new();
     for (user, key) in users {
         let hash = suite().hash(&[b"throng code\0", &user.0[..], &key].concat()).map_err(failed)?;
-        let numbers =
-            hash.chunks_exact(5).map(|five| five.iter().fold(0, |sum, byte| sum << 8 | u64::from(*byte)));
+        let numbers = hash
+            .as_chunks::<5>()
+            .0
+            .iter()
+            .map(|five| five.iter().fold(0, |sum, byte| sum << 8 | u64::from(*byte)));
         groups.extend(numbers.map(|number| format!("{:05}", number % 100_000)));
     }
     Ok(groups.join(" "))
