@@ -1,21 +1,5 @@
 // Generated from /v1/openapi.json by `npm run openapi`. Do not edit.
 
-export type Schema =
-  | Confirmation
-  | Credentials
-  | Devices
-  | IceConfiguration
-  | Login
-  | NewAccount
-  | PasswordChange
-  | People
-  | Problem
-  | ProfileChange
-  | Profiles
-  | PushKey
-  | Refresh
-  | UserSettings
-  | UserSettingsChange;
 export type Login = Tokens & {
   device: string;
   profile: Profile;
@@ -23,6 +7,23 @@ export type Login = Tokens & {
 };
 export type ServerRole = "member" | "moderator" | "admin";
 
+export interface Schemas {
+  Confirmation?: Confirmation;
+  Credentials?: Credentials;
+  Devices?: Devices;
+  IceConfiguration?: IceConfiguration;
+  Login?: Login;
+  NewAccount?: NewAccount;
+  PasswordChange?: PasswordChange;
+  People?: People;
+  Problem?: Problem;
+  ProfileChange?: ProfileChange;
+  Profiles?: Profiles;
+  PushKey?: PushKey;
+  Refresh?: Refresh;
+  UserSettings?: UserSettings;
+  UserSettingsChange?: UserSettingsChange;
+}
 export interface Confirmation {
   password?: string;
 }

@@ -42,8 +42,9 @@ scenario("the HTTP types are those of the node's OpenAPI document", skip, async 
     .finally(() => server.stop());
   const { components } = JSON.parse(text, reduce) as { components: { schemas: Record<string, JSONSchema> } };
   for (const [name, schema] of Object.entries(components.schemas)) schema.title = name;
-  const anyOf = USED.map((name) => ({ $ref: `#/components/schemas/${name}` }));
-  const types = await compile({ anyOf, components }, "Schema", { bannerComment: BANNER, additionalProperties: false });
+  const properties = Object.fromEntries(USED.map((name) => [name, { $ref: `#/components/schemas/${name}` }]));
+  const options = { bannerComment: BANNER, additionalProperties: false };
+  const types = await compile({ type: "object", properties, components }, "Schemas", options);
   if (process.env.THRONG_WRITE_TYPES) writeFileSync(FILE, types);
   assert.equal(readFileSync(FILE, "utf8"), types, `${FILE} is out of date: run \`npm run openapi\``);
 });
