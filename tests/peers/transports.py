@@ -3,12 +3,15 @@
 import asyncio
 import io
 import ssl
+from datetime import datetime, timezone
+from pathlib import Path
 
 import websockets
 from aioquic.asyncio import QuicConnectionProtocol
 from aioquic.asyncio import connect as quic_connect
 from aioquic.quic.configuration import QuicConfiguration
 from aioquic.quic.events import ConnectionTerminated, StreamDataReceived
+from cryptography import x509
 
 SUBPROTOCOL = "throng.v1.bin"
 ALPN = "throng/1"
@@ -97,6 +100,19 @@ class _QuicProtocol(QuicConnectionProtocol):
             self.arrived.put_nowait(Closed(event.error_code, event.reason_phrase))
 
 
+def _only(path):
+    """Trusts exactly this certificate. `aioquic` follows the rules of the Web PKI, which refuse a development certificate."""
+    trusted = x509.load_pem_x509_certificate(Path(path).read_bytes())
+    names = trusted.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
+
+    def verify(certificates, server_name):
+        assert certificates[0] == trusted
+        assert server_name in names.get_values_for_type(x509.DNSName)
+        assert trusted.not_valid_before_utc <= datetime.now(timezone.utc) <= trusted.not_valid_after_utc
+
+    return verify
+
+
 class QuicTransport:
     """Frames on one bidirectional stream, ALPN `throng/1`."""
 
@@ -106,7 +122,10 @@ class QuicTransport:
     async def connect(cls, server, alpn=ALPN, authority=None):
         host, port = server.quic_address
         configuration = QuicConfiguration(is_client=True, alpn_protocols=[alpn], server_name="localhost")
-        configuration.load_verify_locations(authority or server.certificate)
+        if authority or server.certificates:
+            configuration.load_verify_locations(authority or server.certificate)
+        else:
+            configuration.certificate_verifier = _only(server.certificate)
         configuration.verify_mode = ssl.CERT_REQUIRED
         configuration.secrets_log_file = io.StringIO()
         self = cls()

@@ -12,6 +12,7 @@ from aioquic.quic.events import ConnectionTerminated, StreamDataReceived
 from transports import Closed, QuicTransport, _QuicProtocol
 
 REQUEST, SESSION = 0, 4  # W-WT-2
+STREAM_HEADER = b"\x40\x41\x00"  # WEBTRANSPORT_STREAM, and the stream of the request
 CLOSE_CAPSULE = b"\x68\x43\x04"  # type and length
 
 
@@ -77,8 +78,11 @@ class WebTransport(QuicTransport):
     async def connect(cls, server):
         self = await cls.handshake(server)
         assert await self.request() == 200
-        assert self.protocol.http.create_webtransport_stream(REQUEST) == SESSION
-        self.protocol.transmit()
+        if cls.has_datagrams:
+            assert self.protocol.http.create_webtransport_stream(REQUEST) == SESSION
+            self.protocol.transmit()
+        else:
+            self.write(SESSION, STREAM_HEADER)  # `aioquic` has no WebTransport without datagrams
         return self
 
     def write(self, stream, data, end=False):
