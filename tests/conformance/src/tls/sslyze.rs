@@ -15,6 +15,13 @@ pub(super) const PACKAGE: &str = "sslyze==7.1.0";
 /// Time limit. A scan takes about a second.
 const RUN_MAX: Duration = Duration::from_secs(60);
 
+/// sslyze without its scan of Encrypted Client Hello, which `--tls_config` adds and which queries a name server.
+const MAIN: &str = "\
+from sslyze.__main__ import main
+from sslyze.tls_config_checker import tls_config_checker as checker
+checker.SCAN_COMMANDS_NEEDED_BY_TLS_CONFIG_CHECKER.remove(checker.ScanCommand.ENCRYPTED_CLIENT_HELLO)
+main()";
+
 /// sslyze's names of the scans. With `--` in front and without the dots, they are its options.
 const SCANS: &[&str] = &[
     "--sslv2",
@@ -41,7 +48,7 @@ pub(super) fn scan(port: &str, authority: &Authority) -> Result<Vec<Check>> {
     let python = python::environment(&[PACKAGE])?;
     let report = authority.file("sslyze.json");
     let mut command = Command::new(python);
-    command.args(["-W", "ignore", "-m", "sslyze", "--quiet", "--json_out", &report]).args(SCANS);
+    command.args(["-W", "ignore", "-c", MAIN, "--quiet", "--json_out", &report]).args(SCANS);
     command.args(["--tls_config", "modern", "--certinfo_ca_file", &authority.certificate()]);
     command.arg(format!("localhost:{port}")).stdin(Stdio::null()).stdout(Stdio::null());
     // The exit code only shows whether the configuration is "modern".
