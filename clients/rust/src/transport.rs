@@ -80,7 +80,9 @@ impl Dialer {
             deprecated,
             reason = "ring lacks post-quantum key exchange, but is the only provider of the workspace"
         )]
-        let provider = rustls::crypto::ring::default_provider();
+        let mut provider = rustls::crypto::ring::default_provider();
+        // The handshake begins with the first group, and gateways do not accept this one.
+        provider.kx_groups.sort_by_key(|group| group.name() == rustls::NamedGroup::secp384r1);
         let quic_tls = tls::tls_config(roots, provider.clone(), Some(tls::ALPN_QUIC))?;
         let quic_tls = QuicClientConfig::try_from(quic_tls).map_err(io::Error::other)?;
         let mut quic = quinn::ClientConfig::new(Arc::new(quic_tls));

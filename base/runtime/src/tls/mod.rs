@@ -45,5 +45,8 @@ pub use watch::{CertificateWatch, FileWatch, Look};
     reason = "it lacks post-quantum key exchange, but our record layer and our QUIC keys are built on ring"
 )]
 pub fn provider() -> rustls::crypto::CryptoProvider {
-    rustls::crypto::ring::default_provider()
+    use rustls::crypto::ring::{default_provider, kx_group};
+    // A client sends a key for its first group, and P-384 makes a handshake three times as expensive.
+    let kx_groups = vec![kx_group::X25519, kx_group::SECP256R1, kx_group::SECP384R1];
+    rustls::crypto::CryptoProvider { kx_groups, ..default_provider() }
 }
