@@ -12,7 +12,7 @@ use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use rustls::server::{NoServerSessionStorage, ResolvesServerCert};
 use rustls::sign::{CertifiedKey, SingleCertAndKey};
-use rustls::{CipherSuite, NamedGroup, ServerConfig, version};
+use rustls::{CipherSuite, ServerConfig, version};
 use throng_runtime::quic::{self, QuicServerConfig};
 use throng_runtime::tls::CertificateLife;
 use throng_runtime::tls::pem::{self, PemError};
@@ -140,13 +140,11 @@ fn tcp_provider() -> CryptoProvider {
 }
 
 fn server_config(
-    mut provider: CryptoProvider,
+    provider: CryptoProvider,
     certificate: Arc<dyn ResolvesServerCert>,
     tickets: &TicketSecret,
     alpn: &[u8],
 ) -> Result<ServerConfig, rustls::Error> {
-    // rustls chooses P-384 whenever a client knows it. Browsers send no key for it, so each would need another round trip.
-    provider.kx_groups.retain(|group| group.name() != NamedGroup::secp384r1);
     let mut config = ServerConfig::builder_with_provider(Arc::new(provider))
         .with_protocol_versions(&[&version::TLS13])?
         .with_no_client_auth()

@@ -148,7 +148,7 @@ impl Fleet {
         let sockets = Sockets::new(backend)?;
         let waker = Waker::new()?;
         sockets.poller().register(&waker, WAKER, Interest::Read)?;
-        let tls = tickets::configs(&*verify::config(roots, throng_runtime::tls::provider(), None)?);
+        let tls = tickets::configs(&*verify::config(roots, throng_runtime::tls::outbound_provider(), None)?);
         Ok(Self {
             sockets,
             interrupt: Interrupt::watch(waker.clone())?,

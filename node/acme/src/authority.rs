@@ -76,7 +76,7 @@ impl Authority {
             !roots.is_empty(),
             "this system trusts no certificates; install ca-certificates or set acme.roots"
         );
-        let tls = ClientConfig::builder_with_provider(Arc::new(throng_runtime::tls::provider()))
+        let tls = ClientConfig::builder_with_provider(Arc::new(throng_runtime::tls::outbound_provider()))
             .with_safe_default_protocol_versions()?
             .with_root_certificates(roots)
             .with_no_client_auth();

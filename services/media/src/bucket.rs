@@ -47,7 +47,7 @@ impl Bucket {
         retry: RetryConfig,
     ) -> Result<Self, Error> {
         // reqwest takes the provider of the process. An error means that there is one already.
-        let _ = throng_runtime::tls::provider().install_default();
+        let _ = throng_runtime::tls::outbound_provider().install_default();
         url.check_variables().map_err(|bad| Error::Store(bad.into()))?;
         let builder = aws_variables::builder();
         let seconds = |time: Duration| format!("{}s", time.as_secs());

@@ -32,6 +32,9 @@ mod tunnel;
 mod verify;
 mod watch;
 
+use rustls::crypto::CryptoProvider;
+use rustls::crypto::ring::kx_group;
+
 pub use credentials::{CertificateLife, CredentialsError, PeerTls, PeerTlsFiles};
 pub use name::{Expected, NameError, PeerKind, PeerName};
 pub use server_verifier::server_verifier;
@@ -39,14 +42,18 @@ pub use session::{Session, TlsError};
 pub use tunnel::{ALPN_ACME, Received, Tunnel};
 pub use watch::{CertificateWatch, FileWatch, Look};
 
-/// Returns the cryptography of all TLS connections.
+/// Returns the cryptography for connections to other servers, such as PostgreSQL. Some of them accept only P-384.
 #[expect(
     deprecated,
     reason = "it lacks post-quantum key exchange, but our record layer and our QUIC keys are built on ring"
 )]
-pub fn provider() -> rustls::crypto::CryptoProvider {
-    use rustls::crypto::ring::{default_provider, kx_group};
-    // A client sends a key for its first group, and P-384 makes a handshake three times as expensive.
+pub fn outbound_provider() -> CryptoProvider {
     let kx_groups = vec![kx_group::X25519, kx_group::SECP256R1, kx_group::SECP384R1];
-    rustls::crypto::CryptoProvider { kx_groups, ..default_provider() }
+    CryptoProvider { kx_groups, ..rustls::crypto::ring::default_provider() }
+}
+
+/// Returns the cryptography of Throng's own ports. It lacks P-384, because rustls chooses that whenever a client knows it. It
+/// makes a handshake three times as expensive, and browsers would need another round trip.
+pub fn provider() -> CryptoProvider {
+    CryptoProvider { kx_groups: vec![kx_group::X25519, kx_group::SECP256R1], ..outbound_provider() }
 }

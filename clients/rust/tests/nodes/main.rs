@@ -26,10 +26,12 @@ async fn soon<T>(future: impl Future<Output = T>) -> T {
 }
 
 fn throng() -> Command {
-    let built = || std::env::current_exe().expect("a path").with_file_name("../throng");
-    let program = std::env::var_os("THRONG_BIN").map_or_else(built, PathBuf::from);
-    assert!(program.exists(), "these tests need the server: build it with `cargo test --workspace --no-run`");
-    Command::new(program)
+    let own = std::env::current_exe().expect("a path");
+    let built = || own.ancestors().map(|folder| folder.join("throng")).find(|path| path.is_file());
+    let program = std::env::var_os("THRONG_BIN").map(PathBuf::from).or_else(built);
+    Command::new(
+        program.expect("these tests need the server: build it with `cargo test --workspace --no-run`"),
+    )
 }
 
 /// A node with all roles.

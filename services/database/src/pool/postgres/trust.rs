@@ -92,7 +92,7 @@ fn tunnel(parameters: &Parameters, file: &Path, checks_name: bool) -> Result<Tru
     for authority in pem::certificates(file).map_err(|why| unusable(&name, &why))? {
         roots.add(authority).map_err(|why| unusable(&name, &why))?;
     }
-    let provider = Arc::new(throng_runtime::tls::provider());
+    let provider = Arc::new(throng_runtime::tls::outbound_provider());
     let verifier = Verifier { roots, checks_name, algorithms: provider.signature_verification_algorithms };
     let config = ClientConfig::builder_with_provider(provider)
         .with_safe_default_protocol_versions()
