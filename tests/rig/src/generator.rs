@@ -21,9 +21,16 @@ pub fn report_untimed(loadgen: &Path, args: &[String], targets: &[String]) -> Re
 
 /// Like [`report`], but also accepts violated guarantees and missed objectives.
 pub fn report_any(loadgen: &Path, args: &[String], targets: &[String]) -> Result<Value> {
-    let accepted = ["passed", "generator_saturated", "objective_missed", "incorrect"];
-    report_with(loadgen, args, targets, Stdio::null(), &accepted)
+    report_with(loadgen, args, targets, Stdio::null(), &COMPLETE)
 }
+
+/// Like [`report_any`], but prints the generator's progress to our standard error.
+pub fn report_any_aloud(loadgen: &Path, args: &[String], targets: &[String]) -> Result<Value> {
+    report_with(loadgen, args, targets, Stdio::inherit(), &COMPLETE)
+}
+
+/// The outcomes of a run that has reached its end.
+const COMPLETE: [&str; 4] = ["passed", "generator_saturated", "objective_missed", "incorrect"];
 
 /// Like [`report`], but prints the generator's progress to our standard error.
 pub fn report_aloud(loadgen: &Path, args: &[String], targets: &[String]) -> Result<Value> {

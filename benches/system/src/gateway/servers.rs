@@ -107,9 +107,9 @@ impl Servers {
         generator::report_untimed(loadgen, &self.words(&args), &[self.target(0, scheme)])
     }
 
-    /// Like [`Servers::load`], but prints the generator's progress every second, for long runs.
+    /// Like [`Servers::load`], but for long runs: it prints the generator's progress, and accepts any outcome.
     pub(super) fn load_aloud(&self, loadgen: &Path, scheme: &str, args: &[&str]) -> Result<Value> {
-        generator::report_aloud(loadgen, &self.words(args), &[self.target(0, scheme)])
+        generator::report_any_aloud(loadgen, &self.words(args), &[self.target(0, scheme)])
     }
 
     /// Adds the paths of key and certificate to the arguments.
