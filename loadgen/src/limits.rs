@@ -63,9 +63,9 @@ pub(crate) const TICKETS_MAX: usize = 100_000;
 /// Size of the read buffer that all sessions share.
 pub(crate) const READ_BYTES: usize = 64 * 1024;
 
-/// Number of due session timers to handle per turn. A million sessions send 40,000 heartbeats per second, and each
-/// turn polls all of their rings. With 128 per turn, heartbeats were late.
-pub(crate) const TIMERS_PER_TURN: usize = 2_048;
+/// Number of due session timers to handle per turn. Each heartbeat causes an event, so a turn must read more than it sends.
+/// Otherwise, a generator that is short of CPU time leaves the answers unread, until the kernel has no memory for more.
+pub(crate) const TIMERS_PER_TURN: usize = throng_runtime::limits::EVENTS_MAX / 2;
 
 /// Time per turn for sessions that start to connect. Starting a TLS handshake takes 100 µs or more, and replies from
 /// servers must not wait for it. Without this limit, none of 100,000 reconnecting clients got a session for 30 s.

@@ -243,6 +243,11 @@ impl Fleet {
         self.open
     }
 
+    /// Whether heartbeats are waiting. Work without a schedule then pauses, or sessions would be lost for it.
+    pub(crate) fn is_behind(&self) -> bool {
+        !self.due.is_empty()
+    }
+
     /// Whether the run was interrupted with Ctrl-C or SIGTERM.
     pub(crate) fn is_interrupted(&self) -> bool {
         self.interrupt.is_interrupted()

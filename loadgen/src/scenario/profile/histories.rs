@@ -153,7 +153,7 @@ impl Task for Histories<'_> {
     }
 
     fn due(&mut self, driver: &mut Driver, now: Instant) -> Option<Instant> {
-        while self.in_flight.len() < VERIFIES_MAX && self.begun < self.readings {
+        while self.in_flight.len() < VERIFIES_MAX && self.begun < self.readings && !driver.fleet.is_behind() {
             match self.reading(self.begun) {
                 Some(reading) => self.fetch(driver, reading),
                 None => self.verified += 1,

@@ -25,8 +25,8 @@ use crate::scenario::sender::{Model, Sender};
 /// Time limit for reading all histories at the end.
 const VERIFY: Duration = Duration::from_secs(600);
 
-/// Additional time for the set-up of each member.
-const SET_UP_EACH: Duration = Duration::from_millis(1);
+/// Additional time for the set-up of each member, and for reading its history. Heartbeats may take most of the CPU time.
+const TIME_PER_MEMBER: Duration = Duration::from_millis(4);
 
 /// Requests do not expire before the run ends, so that a slow read counts with its whole latency.
 const REQUEST_DEADLINE: Duration = Duration::from_secs(24 * 3600);
@@ -79,7 +79,7 @@ impl<'a> Run<'a> {
             return Ok(false);
         }
         users.state = State::SetUp;
-        let limit = SET_UP + SET_UP_EACH.mul_f64(users.sender.lanes.len() as f64);
+        let limit = SET_UP + TIME_PER_MEMBER.mul_f64(users.sender.lanes.len() as f64);
         let end = if users.failed.is_none() { driver.drive(users, limit)? } else { End::Over };
         if let Some(why) = users.failed.take() {
             return Err(Failure::preflight(why));
@@ -193,8 +193,9 @@ impl<'a> Run<'a> {
         let Users { chats, sender, .. } = &mut self.users;
         let unanswered: u64 = sender.lanes.iter().map(|lane| lane.unanswered() as u64 + lane.owed()).sum();
         sender.checks.unanswered += unanswered;
+        let limit = VERIFY + TIME_PER_MEMBER.mul_f64(sender.lanes.len() as f64);
         let mut histories = Histories::new(self.kind.audit, chats, sender);
-        if self.driver.drive(&mut histories, VERIFY)?.note(&mut self.report, self.kind.verifying) {
+        if self.driver.drive(&mut histories, limit)?.note(&mut self.report, self.kind.verifying) {
             let unverified = histories.unverified();
             sender.checks.history_errors += unverified as u64;
         }

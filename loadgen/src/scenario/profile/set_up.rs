@@ -61,6 +61,7 @@ impl SetUp {
     /// Starts the next steps.
     pub(super) fn due(&mut self, driver: &mut Driver, chats: &Chats, lanes: &[Lane]) {
         while self.in_flight < SET_UP_MAX
+            && !driver.fleet.is_behind()
             && let Some(&step) = self.steps.front()
             && self.start(driver, chats, lanes, step)
         {
