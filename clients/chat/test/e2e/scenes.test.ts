@@ -346,6 +346,7 @@ scenario("everything can be reached with the keyboard", false, async () => {
   await page.getByRole("button", { name: "Account" }).press("Enter");
   await inspect(page, "menu");
   await page.getByRole("button", { name: "Keyboard shortcuts" }).press("Enter");
+  await page.getByRole("dialog", { name: "Keyboard shortcuts" }).waitFor();
   await inspect(page, "shortcuts");
   await page.keyboard.press("Escape");
   await page.getByRole("dialog").waitFor({ state: "detached" });
