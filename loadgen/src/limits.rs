@@ -60,6 +60,9 @@ pub(crate) const DESCRIPTORS_SPARE: u64 = 64;
 /// is 100 MB. Without a ticket, a client does a full handshake.
 pub(crate) const TICKETS_MAX: usize = 100_000;
 
+/// Number of reasons for lost connections that a report lists. A server chooses a part of their text.
+pub(crate) const LOSS_REASONS_MAX: usize = 16;
+
 /// Size of the read buffer that all sessions share.
 pub(crate) const READ_BYTES: usize = 64 * 1024;
 

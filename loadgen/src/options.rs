@@ -95,6 +95,9 @@ pub(crate) struct Credentials {
     /// Number of sessions that may be connecting at the same time.
     #[arg(long, hide = true, default_value_t = CONNECTING_MAX)]
     pub(crate) connecting_max: usize,
+    /// Create this file after the set-up and after the checks, and wait each time until it is removed.
+    #[arg(long, hide = true)]
+    pub(crate) barrier: Option<PathBuf>,
 }
 
 impl Credentials {

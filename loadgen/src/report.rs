@@ -1,5 +1,7 @@
 //! The report of a run. docs/operate/load-reports.md has an overview of the JSON fields. Fields may be added but not removed.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -8,6 +10,7 @@ use crate::exit::{Exit, Failure};
 use crate::figures::Figures;
 use crate::fleet::{Placed, Traffic};
 use crate::latency::{Histograms, Latency, Summary};
+use crate::limits::LOSS_REASONS_MAX;
 use crate::profile::Workload;
 use crate::rows::{StageRow, TransportRow};
 use crate::server::Server;
@@ -197,8 +200,19 @@ pub(crate) struct Connections {
     pub(crate) to_quick_builds: u64,
     /// Number of sessions and attempts that ended unexpectedly.
     pub(crate) lost: u64,
+    /// The same by reason. Only the first few reasons are listed.
+    pub(crate) lost_by_reason: BTreeMap<String, u64>,
     /// Time from the first connect to the last session, in seconds.
     pub(crate) connect_s: f64,
+}
+
+impl Connections {
+    pub(crate) fn add_lost(&mut self, reason: String, count: u64) {
+        self.lost += count;
+        let is_listed =
+            self.lost_by_reason.len() < LOSS_REASONS_MAX || self.lost_by_reason.contains_key(&reason);
+        *self.lost_by_reason.entry(if is_listed { reason } else { "other".into() }).or_default() += count;
+    }
 }
 
 /// Says which of the server and the generator are quick builds, if any.

@@ -76,6 +76,7 @@ impl Coordinator {
         while self.agents.iter().any(Remote::is_running) {
             if let Ok((number, update)) = updates.recv_timeout(POLL) {
                 self.handle(number, update);
+                self.release();
             }
             if stop.is_requested() && !is_interrupted {
                 is_interrupted = true;
@@ -98,6 +99,14 @@ impl Coordinator {
         self.agents.iter_mut().for_each(|agent| agent.order(order));
     }
 
+    /// Lets the agents continue if all that still run are waiting.
+    fn release(&mut self) {
+        if self.agents.iter().all(|agent| agent.is_waiting || !agent.is_running()) {
+            self.order_all(&Order::Continue);
+            self.agents.iter_mut().for_each(|agent| agent.is_waiting = false);
+        }
+    }
+
     fn handle(&mut self, number: usize, update: io::Result<Update>) {
         if !self.agents[number].is_running() {
             return;
@@ -108,6 +117,16 @@ impl Coordinator {
                 Err(why) => Err(why),
             },
             Ok(Update::Ready) => return,
+            Ok(Update::Progress(lines)) => {
+                for line in lines.lines().filter(|_| !self.intervals.is_quiet) {
+                    errln!("{}: {line}", self.agents[number].name);
+                }
+                return;
+            }
+            Ok(Update::Waiting) => {
+                self.agents[number].is_waiting = true;
+                return;
+            }
             Ok(Update::Report(report)) => Ok(report),
             Ok(Update::Failed(why)) => Err(anyhow!(why)),
             Err(error) => Err(error.into()),

@@ -36,6 +36,8 @@ enum Order {
     /// Proves that the coordinator knows the secret. It is the first message, and then the heartbeat.
     Hello,
     Run(Box<Job>),
+    /// The answer to [`Update::Waiting`], once all agents have sent that.
+    Continue,
     /// Stop sending, and check everything that was sent.
     Finish,
     /// End the run like Ctrl-C.
@@ -48,6 +50,10 @@ enum Order {
 enum Update {
     /// The agent is reserved for this coordinator.
     Ready,
+    /// New lines of progress, until the sending begins.
+    Progress(String),
+    /// The set-up or the checks are complete, and the sessions are idle.
+    Waiting,
     /// New lines of the interval log. Without lines, this is the heartbeat.
     Intervals(String),
     /// The last message of a run.

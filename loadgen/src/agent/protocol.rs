@@ -19,7 +19,7 @@ use super::limits::{SECRET_BYTES_MIN, SILENCE_MAX};
 use crate::exit::Failure;
 
 /// The name and version of the protocol.
-const MAGIC: &[u8; 16] = b"throng-agent/1\r\n";
+const MAGIC: &[u8; 16] = b"throng-agent/2\r\n";
 const NONCE_BYTES: usize = 32;
 const TAG_BYTES: usize = 32;
 
@@ -64,7 +64,7 @@ pub(super) fn open(mut stream: TcpStream, secret: &Secret, role: Role) -> io::Re
     stream.write_all(&[MAGIC.as_slice(), &ours].concat())?;
     let deadline = Instant::now() + SILENCE_MAX;
     if read(&mut stream, MAGIC.len(), deadline)? != MAGIC {
-        return Err(invalid("it uses another protocol"));
+        return Err(invalid("it uses another protocol; run the same version on both sides"));
     }
     let theirs = read(&mut stream, NONCE_BYTES, deadline)?;
     let (nonces, sending, receiving) = match role {

@@ -50,13 +50,16 @@ pub(super) struct Remote {
     /// Start of the first interval and end of the last one, since the start of the job.
     #[serde(skip)]
     pub(super) measured: Option<(Duration, Duration)>,
+    /// Whether it waits for the others.
+    #[serde(skip)]
+    pub(super) is_waiting: bool,
     #[serde(skip)]
     orders: Orders,
 }
 
 impl Remote {
     fn new(name: String, address: Option<String>, orders: Orders) -> Self {
-        Self { name, address, report: None, error: None, measured: None, orders }
+        Self { name, address, report: None, error: None, measured: None, is_waiting: false, orders }
     }
 
     pub(super) fn thread(number: usize, orders: mpsc::Sender<io::Result<Order>>) -> Self {

@@ -189,10 +189,14 @@ impl Reports<'_> {
         report.pushes = self.counters("pushes").unwrap_or_default();
         report.connections = Connections {
             established: self.sum("/connections/established"),
-            lost: self.sum("/connections/lost"),
             to_quick_builds: self.sum("/connections/to_quick_builds"),
             connect_s: self.max("/connections/connect_s"),
+            ..Connections::default()
         };
+        let losses = self.0.iter().filter_map(|report| report["connections"]["lost_by_reason"].as_object());
+        for (reason, count) in losses.flatten() {
+            report.connections.add_lost(reason.clone(), count.as_u64().unwrap_or(0));
+        }
         let placed =
             self.0.iter().filter_map(|report| serde_json::from_value(report["discovery"].clone()).ok());
         report.discovery = placed.reduce(Placed::merge);

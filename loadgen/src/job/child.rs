@@ -4,7 +4,7 @@ use std::ffi::OsString;
 use std::fs::{self, File};
 use std::io::{self, Read, Seek, SeekFrom};
 use std::os::unix::process::CommandExt;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{self, Command, ExitStatus, Stdio};
 
 use rustix::process::{Pid, Signal, getppid, kill_process, set_parent_process_death_signal};
@@ -18,13 +18,23 @@ const PROFILE: &str = "profile.toml";
 const REPORT: &str = "report.json";
 const HLOG: &str = "run.hlog";
 const ERRORS: &str = "errors.txt";
+const BARRIER: &str = "barrier";
 
 /// A running job. Dropping it kills the process and removes its files.
 pub(crate) struct Child {
     process: process::Child,
     folder: TempDir,
     profile_name: String,
-    /// Number of bytes of the interval log that were taken.
+    /// Its interval log.
+    pub(crate) intervals: Tail,
+    /// Its standard error.
+    pub(crate) progress: Tail,
+}
+
+/// A file to which the child appends lines.
+pub(crate) struct Tail {
+    path: PathBuf,
+    /// Number of bytes that were taken.
     taken: u64,
 }
 
@@ -35,7 +45,10 @@ impl Child {
             let folder = tempfile::Builder::new().prefix("throng-loadgen-").tempdir()?;
             let mut command = command(job, folder.path())?;
             command.args(options);
-            Ok(Self { process: command.spawn()?, folder, profile_name: job.profile.name.clone(), taken: 0 })
+            let [intervals, progress] =
+                [HLOG, ERRORS].map(|name| Tail { path: folder.path().join(name), taken: 0 });
+            let profile_name = job.profile.name.clone();
+            Ok(Self { process: command.spawn()?, folder, profile_name, intervals, progress })
         };
         start().map_err(|error| Failure::preflight(format!("cannot start a generator: {error}")))
     }
@@ -46,6 +59,15 @@ impl Child {
             // The process id stays valid until we have waited for the process.
             let _ = kill_process(Pid::from_child(&self.process), signal);
         }
+    }
+
+    /// Whether it waits for [`Child::release`].
+    pub(crate) fn is_waiting(&self) -> bool {
+        self.folder.path().join(BARRIER).exists()
+    }
+
+    pub(crate) fn release(&self) -> io::Result<()> {
+        fs::remove_file(self.folder.path().join(BARRIER))
     }
 
     /// Returns the report once the process has ended, or the reason why it has none.
@@ -79,18 +101,20 @@ impl Child {
             _ => Failure::preflight(format!("the generator ended without a report ({status})")),
         }
     }
+}
 
-    /// Returns the complete lines that were added to the interval log since the last call, up to `bytes_max`.
-    pub(crate) fn take_intervals(&mut self, bytes_max: u64) -> Vec<u8> {
+impl Tail {
+    /// Returns the complete lines that were added since the last call, up to `bytes_max`.
+    pub(crate) fn take(&mut self, bytes_max: u64) -> String {
         let mut lines = Vec::new();
-        // The file does not exist before the first interval. After other errors, the next call tries again.
-        let _ = File::open(self.folder.path().join(HLOG)).and_then(|mut file| {
+        // The file may not exist yet. After other errors, the next call tries again.
+        let _ = File::open(&self.path).and_then(|mut file| {
             file.seek(SeekFrom::Start(self.taken))?;
             file.take(bytes_max).read_to_end(&mut lines)
         });
         lines.truncate(lines.iter().rposition(|byte| *byte == b'\n').map_or(0, |last| last + 1));
         self.taken += lines.len() as u64;
-        lines
+        String::from_utf8_lossy(&lines).into_owned()
     }
 }
 
@@ -105,9 +129,10 @@ impl Drop for Child {
 fn command(job: &Job, folder: &Path) -> io::Result<Command> {
     fs::write(folder.join(PROFILE), toml::to_string(&job.profile).map_err(io::Error::other)?)?;
     let mut command = Command::new(std::env::current_exe()?);
-    command.arg(option("parent", process::id().to_string())).args(["run", "profile", "--quiet"]);
+    command.arg(option("parent", process::id().to_string())).args(["run", "profile"]);
     command.arg(folder.join(PROFILE)).args(job.options());
     command.args([option("json", folder.join(REPORT)), option("hlog", folder.join(HLOG))]);
+    command.arg(option("barrier", folder.join(BARRIER)));
     command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(File::create(folder.join(ERRORS))?);
     // In its own group, the child does not get the terminal's Ctrl-C. The parent decides how it ends.
     command.process_group(0);

@@ -328,10 +328,11 @@ impl Driver {
             }
             ClientEvent::Irregular { irregularity, .. } => self.pushes.count(*irregularity),
             ClientEvent::Disconnected { reason: Reason::Paused, .. } => {}
-            ClientEvent::Disconnected { .. }
-            | ClientEvent::Closed { .. }
-            | ClientEvent::TokenRefused { .. } => {
-                self.connections.lost += 1;
+            ClientEvent::Disconnected { reason, .. } | ClientEvent::Closed { reason } => {
+                self.connections.add_lost(reason.to_string(), 1);
+            }
+            ClientEvent::TokenRefused { code, .. } => {
+                self.connections.add_lost(format!("token refused: {code}"), 1)
             }
             _ => {}
         }
@@ -384,6 +385,7 @@ impl Driver {
     pub(super) fn begin_trial(&mut self) {
         self.lag.reset();
         self.connections.lost = 0;
+        self.connections.lost_by_reason.clear();
         self.cpu_before = (self.fleet.now(), procfs::thread_cpu_seconds());
     }
 

@@ -71,6 +71,9 @@ fn note_violations(report: &mut Report) {
 /// Prints the outcome and its reasons.
 pub(crate) fn print_outcome(report: &Report) {
     crate::report::warn_of_quick_builds(report.connections.to_quick_builds > 0);
+    for (reason, count) in &report.connections.lost_by_reason {
+        outln!("disconnects: {count}, {reason}");
+    }
     outln!("outcome: {}", report.outcome);
     for reason in &report.reasons {
         outln!("  {reason}");

@@ -1,6 +1,8 @@
 //! A coordinator and two agents on loopback, against a real node.
 
+use std::fs;
 use std::net::TcpStream;
+use std::process::Command;
 
 use serde_json::Value;
 
@@ -11,6 +13,7 @@ const SECRET: &str = "an example that has more than 32 bytes";
 struct Scene {
     node: Node,
     secret: String,
+    keys: [String; 2],
     agents: [Process; 2],
     addresses: [String; 2],
 }
@@ -19,14 +22,16 @@ impl Scene {
     fn start() -> Self {
         let node = Node::start("");
         let secret = node.write("secret", SECRET);
-        let agents = [(); 2].map(|()| {
-            Process::loadgen(&["agent", "--listen", "127.0.0.1:0", "--secret", &secret, "--key", &node.key()])
+        let keys = ["first.pk8", "second.pk8"].map(|name| node.write(name, ""));
+        let agents = keys.each_ref().map(|key| {
+            fs::copy(node.key(), key).expect("copied");
+            Process::loadgen(&["agent", "--listen", "127.0.0.1:0", "--secret", &secret, "--key", key])
         });
         let address = |agent: &Process| {
             Some(agent.read("out").strip_prefix("listening on ")?.split_once('\n')?.0.into())
         };
         let addresses = agents.each_ref().map(|agent| wait("the agent listens", || address(agent)));
-        Self { node, secret, agents, addresses }
+        Self { node, secret, keys, agents, addresses }
     }
 
     fn spread(&self, secret: &str, duration: &str, objectives: &str) -> Process {
@@ -83,6 +88,20 @@ fn two_agents_share_a_run_and_their_histograms_add_up() {
     let [first, second] = of_agents(&report, "/phases/0/ack/corrected/max_ms");
     assert_eq!(number(&report, "/phases/0/ack/corrected/max_ms"), first.max(second));
     assert_eq!(logged_acks(&spread), number(&report, "/phases/0/acked"));
+}
+
+#[test]
+fn no_agent_sends_before_all_are_set_up() {
+    let scene = Scene::start();
+    let slow_key = &scene.keys[1];
+    fs::remove_file(slow_key).expect("removed");
+    assert!(Command::new("mkfifo").arg(slow_key).status().expect("mkfifo runs").success());
+    let mut spread = scene.spread(&scene.secret, "1s", "lost = 0");
+    spread.wait_for("waiting for the other generators");
+    assert_eq!(scene.node.server.metric("throng_messages_total").expect("exported"), 0);
+
+    fs::write(slow_key, fs::read(scene.node.key()).expect("read")).expect("written");
+    assert!(of_agents(&spread.report(), "/phases/0/acked").iter().all(|acked| *acked > 0.0));
 }
 
 #[test]

@@ -40,6 +40,19 @@ fn threads_share_a_run_and_their_results_add_up() {
 }
 
 #[test]
+fn the_reasons_for_lost_sessions_add_up() {
+    let mut node = Node::start("");
+    let mut run = endless(&node, &["--drain", "100s"]);
+    node.restart();
+    run.finish();
+    let connections = run.report()["connections"].take();
+    let reasons = connections["lost_by_reason"].as_object().expect("an object");
+    let sum: u64 = reasons.values().filter_map(serde_json::Value::as_u64).sum();
+    assert!(sum >= 21 && connections["lost"] == sum, "{connections:#}");
+    assert!(run.read("out").contains("transport failed"), "{}", run.read("out"));
+}
+
+#[test]
 fn threads_end_with_a_run_that_is_terminated() {
     let node = Node::start("");
     let mut run = endless(&node, &[]);

@@ -7,6 +7,7 @@
 //!                        devices
 //! ```
 
+mod barrier;
 mod chats;
 mod devices;
 mod hints;
@@ -45,13 +46,17 @@ pub(super) fn run(args: &ProfileArgs) -> Result<Exit, Failure> {
     let load = args.load();
     let mut rng = Rng::new(workload.seed);
     let mut run = prepare(&args.common, &load, &workload, &mut rng)?;
-    if run.set_up()? {
+    let barrier = args.common.credentials.barrier.as_deref();
+    if run.set_up()? && run.wait_for_others(barrier)? {
         let slopes = workload.profile.slopes(load.warmup.min(load.duration / 2), load.duration);
         run.start_churn();
         let is_complete = send(&mut run, &workload, workload.rate, &slopes, &load, &mut rng)?;
         run.print_phase();
         if is_complete {
             run.verify()?;
+            if !run.report.has_ended_early {
+                run.wait_for_others(barrier)?;
+            }
         }
     }
     run.conclude()
