@@ -90,6 +90,7 @@ Check it:
   bench loops     CPU time of a message with four loops of each kind against one, alternating; --rounds N, --seconds S
   bench merges    rewrites and CPU time of merges in a large state; --gb 20, --scales 1,8; half as much disk again
   bench million   a million sessions on one gateway process, in chats and then idle; --transport quic, --sessions N
+  bench plan      the CPU time of a plan for phones against that of a run; --users 100k,200k
   bench reads     read latency with 10⁷ and 10⁸ messages on disk; --messages 1e6,1e7, --channels N; 16 GB of disk
   night           the long versions: many seeds, longer fuzzing, every suite (needs micromamba)
   night NAME      one long run with a result file under benches/results/ (a wrong NAME lists them)

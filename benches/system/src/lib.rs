@@ -10,6 +10,7 @@ mod gateway;
 mod interfaces;
 mod merges;
 mod peer;
+mod plan;
 mod reads;
 
 use std::os::unix::process::CommandExt;
@@ -32,6 +33,7 @@ pub fn run(args: &[String]) -> Result<Tally> {
         Some((name, rest)) if name == "loops" => chat::loops::run(rest),
         Some((name, rest)) if name == "merges" => merges::run(rest),
         Some((name, rest)) if name == "million" => gateway::million::run(rest),
+        Some((name, rest)) if name == "plan" => plan::run(rest),
         Some((name, rest)) if name == "reads" => reads::run(rest),
         _ => {
             let error = cargo().args(["bench", "--locked", "-p", "throng-benches", "--"]).args(args).exec();

@@ -9,6 +9,10 @@ use crate::toml_file::{Contents, Invalid};
 impl Contents for Record {
     fn check_values(&self) -> Result<(), Invalid> {
         self.profile.check().map_err(|it| Invalid { key: format!("profile.{}", it.key), ..it })?;
+        for trial in &self.trials {
+            value("trials.acked_per_second", trial.acked_per_second, COSTS)?;
+            value("trials.cpu_seconds_per_message", trial.cpu_seconds_per_message.unwrap_or(0.0), COSTS)?;
+        }
         let Some((cluster, costs)) = self.cluster.as_ref().zip(self.costs.as_ref()) else { return Ok(()) };
         cluster.check().and_then(|()| costs.check())
     }

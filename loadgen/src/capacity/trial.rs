@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use super::costs::Costs;
 use super::knee::{Purpose, TrialResult};
 use super::units::number;
 use crate::exit::Exit;
@@ -30,6 +31,8 @@ pub(super) struct Trial {
     read_p99_ms: Option<f64>,
     /// How late the generator was with its sends.
     lag_p99_ms: Option<f64>,
+    /// On all nodes together.
+    pub(super) cpu_seconds_per_message: Option<f64>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     reasons: Vec<String>,
     /// The measurement for each objective. Only a run at the claimed rate keeps them.
@@ -64,9 +67,15 @@ impl Trial {
             deliver_p99_ms: figure("/phases/0/deliver/corrected/p99_ms"),
             read_p99_ms: figure("/phases/0/read/corrected/p99_ms"),
             lag_p99_ms: figure("/generator/lag_p99_ms"),
+            cpu_seconds_per_message: Costs::of(json, 0.0).map(|costs| costs.cpu_seconds_per_message),
             reasons,
             objectives: objectives.filter_map(seen).collect(),
         }
+    }
+
+    /// Whether it ran at a fixed rate, which the cluster carried within the objectives.
+    pub(super) fn is_steady(&self) -> bool {
+        self.purpose != Purpose::Sustain && self.verdict == TrialResult::Met
     }
 
     pub(super) fn row(&self) -> String {

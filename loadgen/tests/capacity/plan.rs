@@ -71,6 +71,24 @@ fn heartbeats_grow_rarer_on_full_gateways_unless_their_interval_is_fixed() {
 }
 
 #[test]
+fn a_loop_below_saturation_takes_the_cpu_time_of_the_trials_at_its_load() {
+    // At 40,000 a second, six loops used 8 cores. At a quarter of that, they used 5 instead of 2.
+    let trial = "trials = [{ purpose = 'claim', rate = 10000, verdict = 'met', acked_per_second = 10000.0, \
+        cpu_seconds_per_message = 0.0005 }]";
+    let without = CLAIM.replace("messages_per_second = 250", "messages_per_second = 40000");
+    let with = without.replace("trials = []", trial);
+    let more =
+        |options| figure(&plan(&with, options), "cpu_cores") - figure(&plan(&without, options), "cpu_cores");
+    let busy = figure(&plan(&without, "--no-search --cores 6 --retention 1d"), "cpu_cores");
+    assert!(more("--no-search --cores 6 --retention 1d") > busy / 2.0);
+    assert_contains(&run(&with, "").1, &["small batches"]);
+    assert_contains(&run(&without, "").1, &["no CPU times below saturation"]);
+
+    let (exit, text) = run(&with.replace("0.0005", "nan"), "");
+    assert!(exit == 1 && text.contains("trials.cpu_seconds_per_message"), "{text}");
+}
+
+#[test]
 fn a_node_of_16_cores_has_six_loops_and_sends_presence_once_to_each_process() {
     let (exit, text) = end(&mut Process::loadgen(&["plan", "--users", "50M", "--cores", "16", "--json"]));
     assert_eq!(exit, 0, "{text}");

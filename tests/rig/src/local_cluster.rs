@@ -118,6 +118,16 @@ impl LocalCluster {
         self.nodes.iter().map(|node| format!("ws://{}", node.client)).collect()
     }
 
+    /// The same with TLS.
+    pub fn tls_targets(&self) -> Vec<String> {
+        self.nodes.iter().map(|node| format!("wss://{}", node.client)).collect()
+    }
+
+    /// The path of the certificate that clients must trust.
+    pub fn certificate(&self) -> String {
+        self.data.join("keys/dev-cert.pem").display().to_string()
+    }
+
     /// The generator's options for the key and for the operations ports.
     pub fn generator_args(&self) -> Vec<String> {
         let operations = self.nodes.iter().flat_map(|node| ["--ops".to_owned(), node.ops.clone()]);

@@ -50,7 +50,7 @@ const TEXT_BYTES: usize = 32 * 1024;
 const PASSED_ON: [&str; 4] = ["--warmup", "--saturate", "--duration", "--start-rate"];
 
 /// Latency includes the generator's own delay, so that can only make a result worse.
-const LAG_MAX: &str = "--lag-max=100ms";
+pub(super) const LAG_MAX: &str = "--lag-max=100ms";
 
 struct Bench {
     options: Options,
@@ -115,21 +115,20 @@ impl Bench {
             ("curve", Some(home)) => home.with(|cluster| curve(|load| self.direct(home, cluster, load))),
             ("curve", None) => curve(|load| self.jetstream(load)),
             ("cold", Some(home)) => {
-                home.with(|cluster| self.search(cluster, "ws:", &home.lived_in(COLD), sessions))
+                home.with(|cluster| self.search(cluster, &cluster.targets(), &home.lived_in(COLD), sessions))
             }
             ("lived-in", Some(home)) => {
                 let profile = home.lived_in(&self.conversations()?);
-                let (mut round, notifications) = home
-                    .with_push(&self.loadgen, |cluster| self.search(cluster, "wss:", &profile, sessions))?;
+                let (mut round, notifications) = home.with_push(&self.loadgen, |cluster| {
+                    self.search(cluster, &cluster.tls_targets(), &profile, sessions)
+                })?;
                 round.figures.insert("push notifications in the whole search", notifications as f64);
                 Ok(round)
             }
-            (_, Some(home)) => self.search(
-                &LocalCluster::start(patient(&home.throng), NODES, SHARDS, &[])?,
-                "ws:",
-                PLAIN,
-                2_000,
-            ),
+            (_, Some(home)) => {
+                let cluster = LocalCluster::start(patient(&home.throng), NODES, SHARDS, &[])?;
+                self.search(&cluster, &cluster.targets(), PLAIN, 2_000)
+            }
             (_, None) => Ok(Round::default()),
         }
     }
@@ -169,7 +168,13 @@ impl Bench {
         direct_figures(&report, used.sum::<Result<f64>>()?)
     }
 
-    fn search(&self, cluster: &LocalCluster, scheme: &str, profile: &str, sessions: usize) -> Result<Round> {
+    fn search(
+        &self,
+        cluster: &LocalCluster,
+        targets: &[String],
+        profile: &str,
+        sessions: usize,
+    ) -> Result<Round> {
         let claim = self.scratch.join("claim.toml");
         let mut command = Command::new(&self.loadgen);
         command.args(["search", "--ramp=5000", LAG_MAX, "--slo", OBJECTIVES]);
@@ -177,10 +182,9 @@ impl Bench {
         command.args(["--sessions", &sessions.to_string(), "--commit", &results::commit()?]);
         command
             .args(PASSED_ON.into_iter().filter_map(|name| Some([name, self.options.given(name)?])).flatten());
-        command.arg("--ca").arg(cluster.data.join("keys/dev-cert.pem"));
-        command.args(
-            cluster.targets().iter().map(|target| format!("--target={}", target.replace("ws:", scheme))),
-        );
+        command
+            .args(["--ca", &cluster.certificate()])
+            .args(targets.iter().map(|url| format!("--target={url}")));
         process::run(command.args(cluster.generator_args()).arg("--out").arg(&claim))?;
         let text = file::read(&claim)?;
         if text.lines().any(|line| line.starts_with("limit = ") && !line.contains("cluster")) {
@@ -217,7 +221,7 @@ fn curve(direct: impl Fn(&str) -> Result<Round>) -> Result<Round> {
 }
 
 /// The CPU time that all nodes have used during a run.
-fn nodes_cpu_seconds(report: &Value) -> Result<f64> {
+pub(super) fn nodes_cpu_seconds(report: &Value) -> Result<f64> {
     let cpu = |node, moment| number(report, &format!("/server/nodes/{node}/{moment}/resources/cpu_seconds"));
     (0..NODES).map(|node| Ok(cpu(node, "after")? - cpu(node, "before")?)).sum()
 }

@@ -48,6 +48,12 @@ pub(super) fn of(record: &Record, source: &str, inputs: &Inputs, plan: &Plan) ->
     if inputs.highest_rate.is_none() {
         all.push("The search did not reach the limit of the cluster, so only CPU time and memory decide the nodes.".into());
     }
+    if inputs.unsaturated.is_empty() {
+        all.push(
+            "The claim has no CPU times below saturation. Nodes with little load use more than planned."
+                .into(),
+        );
+    }
     if inputs.work != inputs.measured_work {
         all.push("The mix differs from the measured one, so its costs come from a model.".into());
     }

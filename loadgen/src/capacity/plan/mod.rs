@@ -1,5 +1,6 @@
 //! `plan`: extrapolates the costs of a claim to a number of users.
 
+mod batches;
 mod caveats;
 mod ceilings;
 mod connections;
@@ -156,6 +157,9 @@ fn inputs(args: &PlanArgs, record: &Record) -> Result<Inputs, Failure> {
         transports,
         measured_rate: sustained,
         highest_rate: (record.sustained.limit == Limit::Cluster).then_some(sustained),
+        measured_loops: (cluster.nodes * cluster.cores.div_ceil(CORES_PER_DEFAULT_LOOP).min(LOOPS_MAX))
+            as f64,
+        unsaturated: batches::points(record, costs.cpu_seconds_per_message),
         measured_work,
         work,
         cores: cores as f64,

@@ -27,6 +27,8 @@ pub(super) struct Report<'a> {
     heartbeats_per_second: f64,
     connects_per_second: f64,
     cpu_cores: f64,
+    /// The part of those that a cluster needs only once it has its history.
+    cpu_cores_for_merges: f64,
     session_memory_bytes: u64,
     lines: &'a [Line],
     limits: Vec<Ceiling>,
@@ -58,6 +60,7 @@ impl<'a> Report<'a> {
             heartbeats_per_second: plan.heartbeat_rate,
             connects_per_second: plan.connect_rate,
             cpu_cores: plan.cores,
+            cpu_cores_for_merges: plan.merge_cores,
             session_memory_bytes: plan.session_bytes.round() as u64,
             lines: &plan.lines,
             limits,

@@ -3,6 +3,7 @@
 use anyhow::bail;
 use serde::Serialize;
 
+use super::batches::Point;
 use super::ceilings::NODES_MAX;
 use super::transports::{SessionCosts, Shares};
 use super::work::{GATEWAY_CPU_SHARE, Work, spread_cost};
@@ -96,6 +97,9 @@ pub(super) struct Inputs {
     pub(super) measured_rate: f64,
     /// The sustained rate, if the cluster was its limit. Any other is only a lower bound.
     pub(super) highest_rate: Option<f64>,
+    /// The router loops of all measured nodes, and the trials at lower rates.
+    pub(super) measured_loops: f64,
+    pub(super) unsaturated: Vec<Point>,
     /// Cores and memory of a planned node.
     pub(super) cores: f64,
     pub(super) memory_bytes: f64,
@@ -159,6 +163,8 @@ pub(super) struct Plan {
     pub(super) cores: f64,
     /// The part of `cores` for heartbeats, connects, and transports that cost more than the measured ones.
     pub(super) connection_cores: f64,
+    /// The part of `cores` for the merges of a larger state than the measured one.
+    pub(super) merge_cores: f64,
     /// Cores of one node that count.
     pub(super) usable_cores: f64,
     pub(super) session_bytes: f64,
@@ -202,8 +208,10 @@ impl Plan {
         plan.history(inputs);
         plan.cost(inputs, nodes);
         plan.connections(inputs, nodes);
-        let needed =
-            plan.nodes_for_cpu(inputs).max(plan.nodes_for_rate(inputs)).max(plan.nodes_for_memory(inputs)?);
+        let needed = plan
+            .nodes_for_cpu(inputs, nodes)
+            .max(plan.nodes_for_rate(inputs))
+            .max(plan.nodes_for_memory(inputs)?);
         let for_disk = plan.nodes_for_disk(inputs)?;
         plan.nodes_in_zones(inputs, needed, for_disk);
         plan.disk(inputs);
@@ -281,6 +289,7 @@ impl Plan {
             formula,
             &[replicas, inputs.work.flushed_bytes(), more, MERGE_SECONDS_PER_BYTE * 1e6],
         );
+        self.merge_cores = self.peak_rate * (self.cost - self.foreground_cost);
         if inputs.has_search {
             self.charge("its searches", "{} queries × {} µs", &[QUERIES_PER_MESSAGE, QUERY_SECONDS * 1e6]);
         }
@@ -301,11 +310,21 @@ impl Plan {
         );
     }
 
-    fn nodes_for_cpu(&mut self, inputs: &Inputs) -> f64 {
-        let per_message = self.cost;
-        self.cores = self.peak_rate * per_message + self.connection_cores;
-        let numbers = [self.peak_rate, per_message * 1e6, self.connection_cores].map(number);
-        self.note("CPU", cores(self.cores), "{}/s × {} µs + {} for connections", &numbers);
+    /// `assumed` is the number of nodes for which the costs were calculated.
+    fn nodes_for_cpu(&mut self, inputs: &Inputs, assumed: f64) -> f64 {
+        let batches = self.small_batches(
+            inputs,
+            assumed,
+            self.peak_rate * self.foreground_cost + self.connection_cores,
+        );
+        self.cores = self.peak_rate * self.cost + self.connection_cores + batches;
+        let numbers = [self.peak_rate, self.cost * 1e6, self.connection_cores, batches].map(number);
+        self.note(
+            "CPU",
+            cores(self.cores),
+            "{}/s × {} µs + {} for connections + {} for small batches",
+            &numbers,
+        );
 
         let seen = inputs.cores_in_use();
         let background = self.cost / self.foreground_cost;

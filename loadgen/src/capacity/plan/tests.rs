@@ -49,6 +49,8 @@ fn inputs(size: Size) -> Inputs {
         },
         measured_rate: 6400.0,
         highest_rate: None,
+        measured_loops: 3.0,
+        unsaturated: Vec::new(),
         cores: 8.0,
         memory_bytes: 16e9,
         loops: 1.0,
