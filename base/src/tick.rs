@@ -7,14 +7,17 @@ use crate::Instant;
 /// The time over which inputs and their senders are counted.
 const WINDOW: Duration = Duration::from_millis(100);
 
-/// The period is a millisecond for this many inputs a second in all loops of a kind. A tick of 2 ms then finds 1.6 of them, and a shorter one would
-/// save nothing.
-const INPUTS_PER_MS: u128 = 400;
+/// The period is a millisecond for this many inputs a second in all loops of a kind. A tick of 2 ms then finds one of
+/// them, and three nodes share its round. A shorter one would save nothing.
+const INPUTS_PER_MS: u128 = 250;
 const PERIOD_MIN_MS: u128 = 2;
 
 /// A loop begins to tick if a window has set this many of 64 bits, which takes about 30 senders, and ends below the second number.
 /// A few clients that wait for their answers would only become slower.
 const SENDER_BITS_MIN: [u32; 2] = [24, 16];
+
+/// Loops share those senders, but each needs at least a third of them.
+const SENDER_SHARES_MAX: usize = 3;
 
 /// With this many senders in a window, the next input is probably less than a window away.
 const SHARED_SENDERS: u32 = 3;
@@ -64,7 +67,8 @@ impl Tick {
             let senders = self.senders.count_ones();
             let ms =
                 u128::from(self.inputs) * self.loops as u128 * 1_000 / elapsed.as_millis() / INPUTS_PER_MS;
-            let senders_min = SENDER_BITS_MIN[usize::from(!self.period.is_zero())];
+            let shares = self.loops.clamp(1, SENDER_SHARES_MAX) as u32;
+            let senders_min = SENDER_BITS_MIN[usize::from(!self.period.is_zero())] / shares;
             let is_busy = senders >= senders_min && ms >= PERIOD_MIN_MS;
             let period =
                 Duration::from_millis(if is_busy { 1 << ms.ilog2() } else { 0 }).min(self.period_max);
@@ -96,10 +100,11 @@ mod tests {
 
     #[test]
     fn the_period_grows_with_the_inputs_of_many_senders() {
-        assert_eq!([700, 900, 1_500, 1_700, 50_000].map(|rate| period_ms((4, 1), 50, rate)), [0, 2, 2, 4, 4]);
-        assert_eq!([0, 1, 10].map(|most| period_ms((most, 1), 50, 3_500)), [0, 1, 8]);
-        assert_eq!([1, 2, 4].map(|loops| period_ms((4, loops), 50, 450)), [0, 2, 4]);
-        assert_eq!(period_ms((4, 1), 10, 50_000), 0);
+        assert_eq!([450, 550, 950, 1_050, 50_000].map(|rate| period_ms((4, 1), 50, rate)), [0, 2, 2, 4, 4]);
+        assert_eq!([0, 1, 10].map(|most| period_ms((most, 1), 50, 2_500)), [0, 1, 8]);
+        assert_eq!([1, 2, 4].map(|loops| period_ms((4, loops), 50, 300)), [0, 2, 4]);
+        assert_eq!([1, 4].map(|loops| period_ms((4, loops), 10, 50_000)), [0, 4]);
+        assert_eq!(period_ms((4, 16), 7, 50_000), 0);
     }
 
     #[test]

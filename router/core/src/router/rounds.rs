@@ -160,7 +160,7 @@ mod tests {
     fn a_busy_loop_waits_for_all_its_gateways_and_a_quiet_one_for_none() {
         let mut busy = after(200);
         assert_eq!([0, 0, 2, 1].map(|gateway| waits_after(&mut busy, gateway)), [true, true, true, false]);
-        assert!(!waits_after(&mut after(50), 0));
+        assert!(!waits_after(&mut after(40), 0));
     }
 
     #[test]
@@ -194,13 +194,13 @@ mod tests {
                 rounds.poll_holds_writes(NOW)
             })
         };
-        assert_eq!([200, 50].map(holds), [[true, true, false], [false; 3]]);
+        assert_eq!([200, 40].map(holds), [[true, true, false], [false; 3]]);
     }
 
     #[test]
     fn only_a_busy_loop_lets_commits_wait_for_its_next_round() {
         let holds =
             |requests| [100, 101, 107, 108].map(|ms| after(requests).holds_commits(Instant::from_millis(ms)));
-        assert_eq!([200, 50].map(holds), [[false, true, true, false], [false; 4]]);
+        assert_eq!([200, 40].map(holds), [[false, true, true, false], [false; 4]]);
     }
 }
