@@ -95,6 +95,10 @@ pub const LINK_KEEP_BYTES: usize = 256 * 1024;
 /// effective limit.
 pub const QUIC_IDLE: Duration = Duration::from_secs(120);
 
+/// The delay of ACKs that a peer must allow before it repeats a packet (RFC 9000 §18.2). All connections queue in one socket. With
+/// QUIC's default of 25 ms, a short pause triples the packets of nearby peers, and the queue never drains. TCP allows as much.
+pub const QUIC_ACK_DELAY_MAX_MS: u32 = 200;
+
 /// QUIC flow-control windows of streams and connections in both directions, in bytes. They limit what a peer can make
 /// us buffer; nothing is allocated in advance.
 pub const QUIC_WINDOW_BYTES: u32 = 64 * 1024;

@@ -17,7 +17,7 @@ mod session;
 use std::io;
 use std::time::Duration;
 
-use throng_base::{Instant, Key};
+use throng_base::{Instant, Key, Tick};
 use throng_gateway_core::{GatewayConfig, Transport};
 use throng_runtime::latency::ThreadKind;
 use throng_runtime::limits::{QUIC_CONNECTION_BYTES, QUIC_FLUSHES_PER_TURN, WEB_CONNECTION_BYTES};
@@ -59,8 +59,9 @@ pub fn spawn_quic(config: LoopConfig, options: QuicOptions) -> io::Result<Gatewa
     let (handle, inbox) = GatewayHandle::new(config.id, ThreadKind::Quic, Wake::Epoll(waker.clone()));
     let name = config.name.clone();
     let rules = rules(&config.machine);
+    let tick = config.tick.clone();
     let engine = Engine::new(config, inbox)?;
-    let mut quic_loop = QuicLoop::new(engine, waker, options, rules)?;
+    let mut quic_loop = QuicLoop::new(engine, waker, tick, options, rules)?;
     let thread = std::thread::Builder::new().name(name).spawn(move || quic_loop.run())?;
     Ok(GatewayThread::new(handle, thread))
 }
@@ -81,6 +82,11 @@ struct QuicLoop {
     engine: Engine,
     waker: Waker,
     poller: Poller,
+    /// Watches only the waker and the routers. A loop waits on this between its ticks.
+    quiet_poller: Poller,
+    tick: Tick,
+    /// The tick until which the socket is not read.
+    reads_at: Option<Instant>,
     endpoint: QuicEndpoint,
     /// The events that the endpoint is watched for.
     interest: Interest,
@@ -92,19 +98,31 @@ struct QuicLoop {
 }
 
 impl QuicLoop {
-    fn new(engine: Engine, waker: Waker, options: QuicOptions, rules: QuicRules) -> io::Result<Self> {
+    fn new(
+        engine: Engine,
+        waker: Waker,
+        tick: Tick,
+        options: QuicOptions,
+        rules: QuicRules,
+    ) -> io::Result<Self> {
         let endpoint = QuicEndpoint::server(options.socket, &options.server, rules, engine.clock)?;
         let poller = Poller::new()?;
         let interest = endpoint.interest();
         poller.register(&endpoint, SOCKET, interest)?;
-        poller.register(&waker, WAKER, Interest::Read)?;
-        if let Some(routers) = engine.routers.as_fd() {
-            poller.register(routers, ROUTERS, Interest::Read)?;
+        let quiet_poller = Poller::new()?;
+        for poller in [&poller, &quiet_poller] {
+            poller.register(&waker, WAKER, Interest::Read)?;
+            if let Some(routers) = engine.routers.as_fd() {
+                poller.register(routers, ROUTERS, Interest::Read)?;
+            }
         }
         Ok(Self {
             engine,
             waker,
             poller,
+            quiet_poller,
+            tick: if endpoint.may_wait_for_tick() { tick } else { Tick::default() },
+            reads_at: None,
             endpoint,
             interest,
             sessions: Sessions::default(),
@@ -147,20 +165,30 @@ impl QuicLoop {
         });
         self.endpoint.flush(now);
         self.engine.end_turn(now);
+        let has_more = self.is_behind(now) || self.endpoint.has_unflushed();
+        self.reads_at = self.tick.end_turn(now).or(self.reads_at).filter(|_| !has_more);
         Ok(Control::Run)
     }
 
-    /// Waits for events and lets the endpoint handle its own.
+    fn is_behind(&self, now: Instant) -> bool {
+        self.endpoint.backlog(now).is_some() || !self.sessions.unread.is_empty()
+    }
+
+    /// Waits for events and lets the endpoint handle its own. Before the tick, its timers wait too, because the packets that
+    /// would stop them are unread.
     fn wait(&mut self, events: &mut Vec<Event>) -> io::Result<Instant> {
         if self.interest != self.endpoint.interest() {
             self.interest = self.endpoint.interest();
             self.poller.modify(&self.endpoint, SOCKET, self.interest)?;
         }
         let now = self.engine.clock.now();
-        let is_behind = self.endpoint.backlog(now).is_some() || !self.sessions.unread.is_empty();
-        let reading = Reading { is_behind, is_paused: self.engine.is_congested() };
-        let timeout = self.engine.begin_wait(now, self.timeout(now), reading);
-        self.poller.wait(events, Some(timeout))?;
+        let timeout = self.timeout(now);
+        self.reads_at.take_if(|at| *at <= now);
+        let is_paused = self.reads_at.is_some() || self.engine.is_congested();
+        let reading = Reading { is_behind: self.is_behind(now), is_paused };
+        let timeout = self.engine.begin_wait(now, timeout, reading);
+        let poller = if self.reads_at.is_some() { &mut self.quiet_poller } else { &mut self.poller };
+        poller.wait(events, Some(timeout))?;
         let now = self.engine.begin_turn();
         for event in events {
             match event.token {
@@ -169,7 +197,9 @@ impl QuicLoop {
                 _ => {} // the flush checks for room to send, and the engine reads the routers in its turn
             }
         }
-        self.endpoint.handle_timeout(now);
+        if self.reads_at.is_none() {
+            self.endpoint.handle_timeout(now);
+        }
         Ok(now)
     }
 
@@ -178,7 +208,7 @@ impl QuicLoop {
             return Duration::ZERO;
         }
         let due = self.engine.poll_timeout(now);
-        self.endpoint.poll_timeout(now).map_or(due, |at| due.min(at)).since(now)
+        self.reads_at.or_else(|| self.endpoint.poll_timeout(now)).map_or(due, |at| due.min(at)).since(now)
     }
 
     fn handle_event(&mut self, event: QuicEvent, now: Instant) {
@@ -194,7 +224,10 @@ impl QuicLoop {
                     Err(code) => self.endpoint.close(now, link, code.0.into()),
                 }
             }
-            QuicEvent::Readable(link) => self.with(link, |quic_loop, key| quic_loop.read(key, now)),
+            QuicEvent::Readable(link) => {
+                self.tick.handle_input(link.index);
+                self.with(link, |quic_loop, key| quic_loop.read(key, now));
+            }
             QuicEvent::Writable(link) => self.with(link, |quic_loop, key| quic_loop.write(key, now)),
             QuicEvent::Finished(link) => self.with(link, |quic_loop, key| quic_loop.finished(key, now)),
             QuicEvent::Closed(link, _) => self.with(link, |quic_loop, key| quic_loop.leave(key, now)),

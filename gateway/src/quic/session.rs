@@ -114,7 +114,8 @@ impl QuicLoop {
                 Ok(Read::Bytes(bytes)) => {
                     self.engine.machine.handle_bytes(now, key, &mut self.incoming[..bytes]);
                 }
-                Ok(Read::Blocked) => return,
+                Ok(Read::Blocked) if self.engine.machine.owes_answer(key) => return,
+                Ok(Read::Blocked) => return self.endpoint.acknowledge(session.link),
                 Ok(Read::Closed) => {
                     session.state = State::Ended;
                     return self.engine.machine.handle_end(now, key);

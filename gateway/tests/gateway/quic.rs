@@ -4,13 +4,16 @@ use std::net::UdpSocket;
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
-use throng_gateway::LoopInput;
+use futures_util::future::join_all;
+use throng_base::Tick;
+use throng_gateway::{LoopConfig, LoopInput, Routers};
 use throng_gateway_core::GatewayConfig;
 use throng_wire::frame::Hello;
 use throng_wire::{ChannelId, Code, Frame};
 
 use crate::client::{quic, quic_endpoint, quic_through};
-use crate::fixture::{Running, drain, identity, machine, quic_loops, quic_with, run};
+use crate::fixture::{Running, config, drain, identity, machine, quic_loops, quic_over, quic_with, run};
+use crate::router::InProcess;
 
 #[test]
 fn a_session_publishes_and_receives() {
@@ -22,6 +25,30 @@ fn a_session_publishes_and_receives() {
         client.publish_and_receive(ChannelId([1; 16]), 100, 200).await;
         // More than one flow-control window in each direction.
         client.publish_and_receive(ChannelId([2; 16]), 20, 60_000).await;
+    });
+}
+
+#[test]
+fn a_loop_that_ticks_answers_every_session() {
+    let identity = identity();
+    let (sink, start) = InProcess::new();
+    // As one of many loops, it ticks even at the rate of a slow machine.
+    let tick = Tick::new(Duration::from_millis(4), 1_000);
+    let config = LoopConfig { tick, ..config(machine(), Routers::InProcess(Box::new(sink))) };
+    let gateway = quic_over(config, &identity);
+    start(gateway.handle());
+    run(async {
+        let mut clients = Vec::new();
+        for number in 0..40 {
+            let mut client = quic(gateway.address, &identity).await;
+            client.greet_and_expect_welcome(&format!("user{number}:1")).await;
+            clients.push(client);
+        }
+        let chats = clients
+            .iter_mut()
+            .zip(1..)
+            .map(|(client, n)| client.publish_and_receive(ChannelId([n; 16]), 100, 20));
+        join_all(chats).await;
     });
 }
 

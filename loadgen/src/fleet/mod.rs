@@ -243,9 +243,9 @@ impl Fleet {
         self.open
     }
 
-    /// Whether heartbeats are waiting. Work without a schedule then pauses, or sessions would be lost for it.
+    /// Whether heartbeats or packets are waiting. Work without a schedule then pauses, or sessions would be lost for it.
     pub(crate) fn is_behind(&self) -> bool {
-        !self.due.is_empty()
+        !self.due.is_empty() || self.quic.is_catching_up(self.clock.now())
     }
 
     /// Whether the run was interrupted with Ctrl-C or SIGTERM.

@@ -223,7 +223,7 @@ impl Fleet {
                         _ => return,
                     }
                 }
-                Ok(Read::Blocked) => return,
+                Ok(Read::Blocked) => return endpoint.acknowledge(key),
                 Ok(Read::Closed) | Err(Gone) => return self.lost(slot, "closed by the server"),
             }
         }

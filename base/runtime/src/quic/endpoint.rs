@@ -18,7 +18,7 @@ use super::timers::Timers;
 use super::{
     QuicClientConfig, QuicEvent, QuicKey, QuicRules, QuicServerConfig, QuicSocket, WebEvent, config,
 };
-use crate::limits::QUIC_RECEIVES_PER_TURN;
+use crate::limits::{QUIC_RECEIVES_PER_TURN, QUIC_SOCKET_BYTES};
 use crate::{Clock, Interest};
 
 /// QUIC connections on one UDP socket, driven by the loop that owns it.
@@ -188,6 +188,12 @@ impl QuicEndpoint {
         Ok(())
     }
 
+    /// Whether the socket's buffer holds all that may arrive in a tick of its loop. The kernel's limit may be too low.
+    pub fn may_wait_for_tick(&self) -> bool {
+        rustix::net::sockopt::socket_recv_buffer_size(&self.socket.udp)
+            .is_ok_and(|bytes| bytes >= QUIC_SOCKET_BYTES)
+    }
+
     /// For how long datagrams have arrived faster than they were read, if they do.
     pub fn backlog(&self, now: Instant) -> Option<core::time::Duration> {
         Some(now.since(self.behind_since?))
@@ -237,6 +243,11 @@ impl QuicEndpoint {
             return Some(now);
         }
         self.timers.poll_timeout().into_iter().chain(self.openings.poll_timeout()).min()
+    }
+
+    /// Whether [`QuicEndpoint::flush`] has left something to send.
+    pub fn has_unflushed(&self) -> bool {
+        !self.touched.is_empty() || self.unsent.is_some()
     }
 
     /// Returns the next event. Call it until it returns `None` in each turn.

@@ -1,7 +1,13 @@
-//! Limits the number of connection ids issued to a peer.
+//! Transport parameters for which quinn-proto has no setting.
 
 use quinn_proto::VarInt;
 use quinn_proto::coding::Codec as _;
+use quinn_proto::transport_parameters::TransportParameters;
+
+use crate::limits::QUIC_ACK_DELAY_MAX_MS;
+
+/// `max_ack_delay` (RFC 9000 §18.2).
+const ACK_DELAY: VarInt = VarInt::from_u32(0x0b);
 
 /// `active_connection_id_limit`: how many ids a peer is willing to store (RFC 9000 §18.2).
 const ID_LIMIT: VarInt = VarInt::from_u32(0x0e);
@@ -10,6 +16,18 @@ const ID_LIMIT: VarInt = VarInt::from_u32(0x0e);
 /// which it gets another. quinn-proto issues as many as the peer can store, usually five, and keeps each in two maps,
 /// which takes 300 bytes more per connection.
 const IDS: u8 = 2;
+
+/// Encodes our own parameters, and adds the delay of ACKs. quinn-proto leaves that out, because it has the default.
+pub(super) fn encode(parameters: &TransportParameters) -> Vec<u8> {
+    let mut delay = Vec::new();
+    VarInt::from_u32(QUIC_ACK_DELAY_MAX_MS).encode(&mut delay);
+    let mut bytes = Vec::new();
+    parameters.write(&mut bytes);
+    ACK_DELAY.encode(&mut bytes);
+    VarInt::from_u32(delay.len() as u32).encode(&mut bytes);
+    bytes.extend(delay);
+    bytes
+}
 
 /// Returns a peer's transport parameters with the limit lowered to [`IDS`].
 pub(super) fn with_fewer_ids(parameters: &[u8]) -> Vec<u8> {

@@ -24,7 +24,7 @@ use rustls::pki_types::ServerName;
 use rustls::quic::{ClientConnection, Connection, KeyChange, Secrets, ServerConnection, Space, Version};
 use rustls::{AlertDescription, CipherSuite, Tls13CipherSuite};
 
-use super::parameters::with_fewer_ids;
+use super::parameters::{encode, with_fewer_ids};
 
 /// QUIC version 1 (RFC 9000 §15), the only version supported.
 pub(super) const VERSION: u32 = 1;
@@ -224,12 +224,6 @@ fn initial_suite(provider: &CryptoProvider) -> Result<InitialSuite, rustls::Erro
     })
 }
 
-fn bytes(parameters: &TransportParameters) -> Vec<u8> {
-    let mut bytes = Vec::new();
-    parameters.write(&mut bytes);
-    bytes
-}
-
 /// TLS for a server's connections.
 pub(super) struct ServerTls {
     config: Arc<rustls::ServerConfig>,
@@ -260,7 +254,7 @@ impl ServerConfig for ServerTls {
     }
 
     fn start_session(self: Arc<Self>, _version: u32, parameters: &TransportParameters) -> Box<dyn Session> {
-        let tls = ServerConnection::new(self.config.clone(), Version::V1, bytes(parameters))
+        let tls = ServerConnection::new(self.config.clone(), Version::V1, encode(parameters))
             .expect("ServerTls::new found a suite for QUIC, and TLS 1.3 is the only version");
         TlsSession::new(Side::Server, self.initial, Connection::Server(tls))
     }
@@ -290,7 +284,7 @@ impl ClientConfig for ClientTls {
     ) -> Result<Box<dyn Session>, ConnectError> {
         let bad_name = || ConnectError::InvalidServerName(server_name.to_owned());
         let name = ServerName::try_from(server_name).map_err(|_| bad_name())?.to_owned();
-        let tls = ClientConnection::new(self.config.clone(), Version::V1, name, bytes(parameters))
+        let tls = ClientConnection::new(self.config.clone(), Version::V1, name, encode(parameters))
             .map_err(|_| bad_name())?;
         Ok(TlsSession::new(Side::Client, self.initial, Connection::Client(tls)))
     }

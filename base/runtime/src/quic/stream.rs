@@ -43,6 +43,15 @@ impl QuicEndpoint {
         outcome
     }
 
+    /// Acknowledges what has arrived with the next flush. Call it if no answer will follow soon. The ACK would otherwise
+    /// wait for a timer, and for a second pass over the connection's state.
+    pub fn acknowledge(&mut self, key: QuicKey) {
+        if let Some(connection) = self.connection(key) {
+            connection.quic.skip_ack_delay();
+            self.touch(key.index);
+        }
+    }
+
     /// Queues bytes to send and returns how many were accepted. If that is not all, [`QuicEvent::Writable`] follows.
     ///
     /// # Errors

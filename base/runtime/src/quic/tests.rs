@@ -7,6 +7,7 @@ use std::time::Duration;
 use rustls::crypto::CryptoProvider;
 use rustls::crypto::ring::cipher_suite::TLS13_AES_128_GCM_SHA256;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, PrivatePkcs8KeyDer};
+use throng_base::Instant;
 
 use super::*;
 use crate::limits::{QUIC_FAILED_KEPT, QUIC_FLUSHES_PER_TURN};
@@ -190,6 +191,47 @@ fn bytes_travel_both_ways_and_the_end_is_seen() {
     while world.server.connection_count() + world.client.connection_count() > 0 {
         world.turn(); // three probe timeouts (RFC 9000 §10.2)
     }
+}
+
+/// Lets a connection become idle, and sends a few bytes that the server has not read yet. Returns the time of that.
+fn after_a_heartbeat() -> (World, QuicKey, Instant) {
+    let mut world = World::new(rules());
+    let key = world.connect();
+    world.until(is_opened);
+    world.echo(key, b"hello");
+    while [&world.server, &world.client].iter().any(|endpoint| endpoint.timers.has_near()) {
+        world.turn();
+    }
+    let now = world.clock.now();
+    world.client.write(key, b"heartbeat").expect("open");
+    world.client.flush(now);
+    (world, key, now)
+}
+
+#[test]
+fn a_nearby_client_repeats_nothing_during_a_short_pause_of_the_server() {
+    let (mut world, key, sent) = after_a_heartbeat();
+    let probe =
+        world.client.connection(key).expect("open").quic.poll_timeout().expect("a packet is in flight");
+    assert!(world.clock.from_std(probe).since(sent) >= Duration::from_millis(200));
+}
+
+#[test]
+fn bytes_without_an_answer_are_acknowledged_without_a_timer() {
+    let (mut world, _, now) = after_a_heartbeat();
+    let served = loop {
+        world.server.handle_readable(now).expect("a socket");
+        if let Some(QuicEvent::Readable(served)) = world.server.poll_event() {
+            break served;
+        }
+    };
+    let acks_after_flush = |server: &mut QuicEndpoint| {
+        server.flush(now);
+        server.connection(served).expect("open").quic.stats().frame_tx.acks
+    };
+    let before = acks_after_flush(&mut world.server);
+    world.server.acknowledge(served);
+    assert_eq!(acks_after_flush(&mut world.server), before + 1);
 }
 
 /// Keys are updated within the first 1,000 packets and again later, when TLS has already been dropped.

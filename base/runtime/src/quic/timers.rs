@@ -76,6 +76,11 @@ impl Timers {
     }
 
     #[cfg(test)]
+    pub(super) fn has_near(&self) -> bool {
+        !self.near.is_empty()
+    }
+
+    #[cfg(test)]
     fn len(&self) -> usize {
         self.near.len() + self.far.len()
     }

@@ -296,6 +296,11 @@ impl Gateway {
         self.sessions.get(session).map(|session| session.phase)
     }
 
+    /// Returns whether a session waits for WELCOME, or for the answer to a request.
+    pub fn owes_answer(&self, session: Key) -> bool {
+        self.sessions.get(session).is_some_and(|session| !session.is_open() || !session.unanswered.is_empty())
+    }
+
     /// Returns the longest frame that a session in this phase may send (SPEC W-FRAME-4, W-FRAME-5).
     pub(crate) fn frame_limit(&self, phase: Phase) -> usize {
         match phase {

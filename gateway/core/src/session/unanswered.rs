@@ -19,6 +19,10 @@ impl Unanswered {
         self.count >= PENDING_PER_SESSION
     }
 
+    pub(crate) fn is_empty(self) -> bool {
+        self.count == 0
+    }
+
     /// Returns the bytes reserved for answers.
     pub(crate) fn reserved(self) -> usize {
         self.reserved as usize
