@@ -10,7 +10,7 @@ use crate::exit::Exit;
 use crate::limits::{DESCRIPTORS_SPARE, SESSIONS_PER_SOURCE};
 use crate::procfs;
 
-/// Memory per plaintext session: about 4.3 kB of kernel objects (benches/results/million.json), and the generator's own.
+/// Memory per plaintext session: about 4.2 kB of kernel objects (benches/results/million-wss.json), and the generator's own.
 const SESSION_BYTES: u64 = 6_000;
 
 /// Linux's default timer slack, in nanoseconds. A larger one makes sends late.

@@ -245,7 +245,7 @@ impl Fleet {
 
     /// Whether heartbeats or packets are waiting. Work without a schedule then pauses, or sessions would be lost for it.
     pub(crate) fn is_behind(&self) -> bool {
-        !self.due.is_empty() || self.quic.is_catching_up(self.clock.now())
+        !self.due.is_empty() || self.quic.is_behind(self.clock.now())
     }
 
     /// Whether the run was interrupted with Ctrl-C or SIGTERM.
@@ -341,7 +341,7 @@ impl Fleet {
         }
         while let Some(number) = self.connecting.pop_front() {
             self.handle_timer(number, now);
-            if self.clock.now() >= now + CONNECTING_SLICE {
+            if self.clock.now() >= now + CONNECTING_SLICE || self.quic.is_behind(now) {
                 break;
             }
         }

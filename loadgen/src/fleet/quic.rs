@@ -87,6 +87,11 @@ impl Quic {
         }
     }
 
+    /// Whether the last read has left packets in the socket.
+    pub(super) fn is_behind(&self, now: Instant) -> bool {
+        self.endpoint.as_ref().is_some_and(|endpoint| endpoint.backlog(now).is_some())
+    }
+
     /// Whether the timers of sessions should wait for packets that are not read yet. They may be the answers that seem late.
     pub(super) fn is_catching_up(&self, now: Instant) -> bool {
         self.endpoint
@@ -148,7 +153,10 @@ impl Fleet {
         if is_readable || endpoint.backlog(now).is_some() {
             endpoint.handle_readable(now)?;
         }
-        endpoint.handle_timeout(now);
+        // A device with its own socket would have read the ACK that stops its timer.
+        if endpoint.backlog(now).is_none_or(|time| time >= CATCH_UP_MAX) {
+            endpoint.handle_timeout(now);
+        }
         while let Some(event) = self.quic.endpoint.as_mut().and_then(QuicEndpoint::poll_event) {
             self.quic_event(event, now);
         }

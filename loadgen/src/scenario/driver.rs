@@ -18,7 +18,7 @@ use crate::identity::Identities;
 use crate::latency::Latency;
 use crate::limits::{
     CALLS_MAX, DESCRIPTORS_SPARE, QUIC_ALONE_MAX, QUIC_ALONE_SESSIONS, QUIC_CONNECTING_MIN,
-    QUIC_SESSION_BYTES_MIN, SESSION_BYTES_MIN,
+    QUIC_SESSION_BYTES_MIN, SESSION_BYTES_MIN, SET_UP_MAX,
 };
 use crate::live::Progress;
 use crate::options::Credentials;
@@ -101,6 +101,8 @@ pub(super) struct Driver {
     cpu_before: (Instant, f64),
     ramp: u32,
     connecting_max: usize,
+    /// Number of requests of a set-up that may be in flight. Over QUIC, it follows from the distance like that of handshakes.
+    pub(super) set_up_max: usize,
     connect_timeout: Option<Duration>,
     next_progress: Instant,
     last_interval: Duration,
@@ -183,6 +185,7 @@ impl Driver {
             cpu_before: (now, procfs::thread_cpu_seconds()),
             ramp: route.ramp.max(1),
             connecting_max: common.credentials.connecting_max,
+            set_up_max: SET_UP_MAX,
             connect_timeout: route.connect_timeout,
             next_progress: now + Duration::from_secs(1),
             last_interval: Duration::ZERO,
@@ -223,6 +226,7 @@ impl Driver {
                 "{open} of {sessions} sessions connected: {target} {problem}"
             )));
         }
+        self.set_up_max = ramp.queued_max(self).min(SET_UP_MAX);
         let last_reason = ramp.last_reason;
         let is_refused = ramp.is_refused;
         self.connections.connect_s = self.fleet.now().since(start).as_secs_f64();
@@ -446,17 +450,22 @@ impl Ramp<'_> {
         &mut self.reach[transport]
     }
 
-    /// How many sessions may be connecting. QUIC handshakes queue in one socket with the heartbeats, and both sides repeat what is
-    /// late. So there are only as many as the ramp needs at this distance.
+    /// How many sessions may be connecting.
     fn window(&self, driver: &Driver, now: Instant) -> usize {
         let is_measuring = driver.fleet.open() < QUIC_ALONE_SESSIONS && now < self.start + QUIC_ALONE_MAX;
-        let needed = match self.fastest {
-            _ if !driver.identities.is_all_quic() => usize::MAX,
-            _ if is_measuring => 1,
-            Some(took) => ((took.as_secs_f64() * f64::from(driver.ramp)) as usize).max(QUIC_CONNECTING_MIN),
-            None => usize::MAX,
-        };
-        needed.min(driver.connecting_max)
+        if is_measuring && driver.identities.is_all_quic() {
+            return 1;
+        }
+        self.queued_max(driver).min(driver.connecting_max)
+    }
+
+    /// Over QUIC, handshakes and requests queue in one socket with the heartbeats, and both sides repeat what is late. So there
+    /// are only as many as the ramp needs at this distance.
+    fn queued_max(&self, driver: &Driver) -> usize {
+        let took = self.fastest.filter(|_| driver.identities.is_all_quic());
+        took.map_or(usize::MAX, |took| {
+            ((took.as_secs_f64() * f64::from(driver.ramp)) as usize).max(QUIC_CONNECTING_MIN)
+        })
     }
 
     /// A transport whose targets cannot be used, and the reason.

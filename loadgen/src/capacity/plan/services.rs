@@ -4,7 +4,7 @@ use super::sizing::{Inputs, Plan, cores, rate};
 use super::work::GATEWAY_CPU_SHARE;
 use crate::capacity::units::{bytes, number, prefixed};
 
-/// Sessions of one gateway process (benches/results/million.json).
+/// Sessions of one gateway process (benches/results/million-wss.json).
 const GATEWAY_SESSIONS: f64 = 1e6;
 
 /// The most sessions that one core accepts per second: the strict default of `limits.connects_per_second`.

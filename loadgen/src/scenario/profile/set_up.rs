@@ -11,7 +11,6 @@ use super::chats::Chats;
 use super::kind::Audit;
 use crate::check::Track;
 use crate::lane::Lane;
-use crate::limits::SET_UP_MAX;
 use crate::profile::Layout;
 use crate::scenario::driver::Driver;
 
@@ -60,7 +59,7 @@ impl SetUp {
 
     /// Starts the next steps.
     pub(super) fn due(&mut self, driver: &mut Driver, chats: &Chats, lanes: &[Lane]) {
-        while self.in_flight < SET_UP_MAX
+        while self.in_flight < driver.set_up_max
             && !driver.fleet.is_behind()
             && let Some(&step) = self.steps.front()
             && self.start(driver, chats, lanes, step)
