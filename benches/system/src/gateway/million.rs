@@ -83,6 +83,10 @@ pub(crate) fn run(args: &[String]) -> Result<Tally> {
     println!(
         "at most {gb:.2} GB, {idle_cores:.2} cores while idle, delivery p99 {p99_ms:.1} ms, {lost} sessions lost"
     );
+    // The rest of the report names temporary files.
+    let report = Value::from_iter(
+        ["outcome", "connections", "checks", "phases", "generator"].map(|key| (key, report[key].clone())),
+    );
     let result = json!({
         "sessions": sessions, "gateway_gb": gb, "process_gb": fullest.process / 1e9, "idle_cores": idle_cores,
         "delivery_p99_ms": p99_ms, "registry_bytes_per_session": registry,
