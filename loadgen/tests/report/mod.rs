@@ -103,7 +103,7 @@ fn a_plot_places_its_points_and_refuses_what_it_cannot_draw() {
 #[test]
 fn the_plots_in_the_documentation_show_the_committed_results() {
     let root = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
-    for name in ["chat-curve", "million"] {
+    for name in ["chat-curve", "million-wss"] {
         let result = format!("{root}/benches/results/{name}.json");
         let picture = format!("{root}/docs/images/{name}.svg");
         let mut process = crate::rig::Process::loadgen(&["plot", &result]);
