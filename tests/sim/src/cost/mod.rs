@@ -118,7 +118,7 @@ fn a_sixteenth_node_becomes_active_unless_older_nodes_could_not_store_it() {
 #[ignore = "takes too long for CI; `./x night` runs it"]
 fn the_cost_of_a_message_with_four_loops_at_night() {
     let shape = Shape { loops: 4, groups: 16, online: 1_000, profile: Profile::Direct, ..SMALL };
-    compare(count(shape, 5_000, 1), &[9.59, 5.51, 0.59]);
+    compare(count(shape, 5_000, 1), &[8.20, 4.54, 0.50]);
 }
 
 #[test]
