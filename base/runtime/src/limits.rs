@@ -149,12 +149,23 @@ pub const QUIC_SOCKET_BYTES: usize = 4 * 1024 * 1024;
 /// shared by all connections of a socket.
 pub const QUIC_RECEIVE_BUFFERS: usize = 16;
 
-/// Maximum number of such calls per turn. At about 5 µs per datagram, 128 of them take less than a millisecond.
-pub const QUIC_RECEIVES_PER_TURN: usize = 8;
+/// Maximum number of such calls per turn: enough for the ACKs of all that a turn sends.
+pub const QUIC_RECEIVES_PER_TURN: usize = QUIC_FLUSHES_PER_TURN / QUIC_RECEIVE_BUFFERS;
 
-/// A server whose socket has not been empty for this long drops the first packets of connections, which clients repeat. Sessions
-/// share that socket. If handshakes made their PONGs late, they would all begin handshakes too.
-pub const QUIC_BACKLOG_MAX: Duration = Duration::from_millis(200);
+/// Maximum number of connections whose timers run per turn.
+pub const QUIC_TIMERS_PER_TURN: usize = QUIC_FLUSHES_PER_TURN / 2;
+
+/// The same while datagrams are unread. Most timers would then repeat a packet whose ACK is among those, or was dropped.
+pub const QUIC_TIMERS_WHILE_BEHIND: usize = 4;
+
+/// A server whose socket has not been empty for this long is overloaded. Clients will soon repeat what waits there.
+pub const QUIC_BACKLOG_MAX: Duration = Duration::from_millis(QUIC_ACK_DELAY_MAX_MS as u64 * 3 / 4);
+
+/// Its receive buffer then holds as many heartbeats as it has read in that time, at this many bytes each. The kernel doubles them.
+pub const QUIC_HEARTBEAT_SOCKET_BYTES: usize = 384;
+
+/// The least size of that buffer, in bytes.
+pub const QUIC_SOCKET_BYTES_MIN: usize = 256 * 1024;
 
 /// Maximum number of datagrams that a connection sends in one call. With [`QUIC_TRANSMITS_PER_TURN`] calls, it sends up
 /// to 64 KiB before other connections get their turn.

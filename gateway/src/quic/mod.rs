@@ -165,7 +165,7 @@ impl QuicLoop {
         });
         self.endpoint.flush(now);
         self.engine.end_turn(now);
-        let has_more = self.is_behind(now) || self.endpoint.has_unflushed();
+        let has_more = self.is_behind(now) || self.endpoint.has_more();
         self.reads_at = self.tick.end_turn(now).or(self.reads_at).filter(|_| !has_more);
         Ok(Control::Run)
     }
@@ -190,12 +190,19 @@ impl QuicLoop {
         let poller = if self.reads_at.is_some() { &mut self.quiet_poller } else { &mut self.poller };
         poller.wait(events, Some(timeout))?;
         let now = self.engine.begin_turn();
+        let mut has_datagrams = self.endpoint.backlog(now).is_some();
         for event in events {
             match event.token {
-                SOCKET if event.readable => self.endpoint.handle_readable(now)?,
+                SOCKET => has_datagrams |= event.readable,
                 WAKER => self.waker.reset(),
-                _ => {} // the flush checks for room to send, and the engine reads the routers in its turn
+                _ => {} // the engine reads the routers in its turn
             }
+        }
+        if has_datagrams {
+            self.endpoint.handle_readable(now)?;
+        }
+        if self.endpoint.is_overloaded() {
+            self.engine.machine.handle_dropped_packets(now);
         }
         if self.reads_at.is_none() {
             self.endpoint.handle_timeout(now);
@@ -204,7 +211,8 @@ impl QuicLoop {
     }
 
     fn timeout(&self, now: Instant) -> Duration {
-        if !self.sessions.unread.is_empty() && !self.engine.is_congested() {
+        let has_unread = !self.sessions.unread.is_empty() && !self.engine.is_congested();
+        if has_unread || self.endpoint.backlog(now).is_some() {
             return Duration::ZERO;
         }
         let due = self.engine.poll_timeout(now);

@@ -153,10 +153,7 @@ impl Fleet {
         if is_readable || endpoint.backlog(now).is_some() {
             endpoint.handle_readable(now)?;
         }
-        // A device with its own socket would have read the ACK that stops its timer.
-        if endpoint.backlog(now).is_none_or(|time| time >= CATCH_UP_MAX) {
-            endpoint.handle_timeout(now);
-        }
+        endpoint.handle_timeout(now);
         while let Some(event) = self.quic.endpoint.as_mut().and_then(QuicEndpoint::poll_event) {
             self.quic_event(event, now);
         }

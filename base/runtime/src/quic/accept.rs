@@ -10,7 +10,7 @@ use throng_base::{Instant, network_of};
 use super::QuicKey;
 use super::connection::Phase;
 use super::endpoint::QuicEndpoint;
-use crate::limits::{QUIC_BACKLOG_MAX, QUIC_FAILED_KEPT};
+use crate::limits::QUIC_FAILED_KEPT;
 
 /// A server's rules for new connections.
 #[derive(Clone, Copy, Debug)]
@@ -82,8 +82,7 @@ impl QuicEndpoint {
 
     /// Accepts or refuses a connection after its first packet.
     pub(super) fn admit(&mut self, now: Instant, incoming: Incoming) {
-        let keeps_up = self.backlog(now).is_none_or(|backlog| backlog < QUIC_BACKLOG_MAX);
-        let Some(rules) = self.rules.filter(|_| keeps_up) else { return self.quic.ignore(incoming) };
+        let Some(rules) = self.rules else { return self.quic.ignore(incoming) };
         self.answer.clear();
         let from = incoming.remote_address_validated().then(|| network_of(incoming.remote_address().ip()));
         let recent = self.openings.len() + self.openings.failed.len();

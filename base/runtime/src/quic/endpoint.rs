@@ -11,6 +11,7 @@ use throng_base::Instant;
 use throng_wire::{Code, http3};
 
 use super::accept::Openings;
+use super::backlog::Backlog;
 use super::connection::{Ending, Phase, QuicConnection};
 use super::slots::Slots;
 use super::socket::{Datagram, Socket};
@@ -18,7 +19,7 @@ use super::timers::Timers;
 use super::{
     QuicClientConfig, QuicEvent, QuicKey, QuicRules, QuicServerConfig, QuicSocket, WebEvent, config,
 };
-use crate::limits::{QUIC_RECEIVES_PER_TURN, QUIC_SOCKET_BYTES};
+use crate::limits::{QUIC_RECEIVES_PER_TURN, QUIC_TIMERS_PER_TURN, QUIC_TIMERS_WHILE_BEHIND};
 use crate::{Clock, Interest};
 
 /// QUIC connections on one UDP socket, driven by the loop that owns it.
@@ -50,10 +51,10 @@ pub struct QuicEndpoint {
     pub(super) unsent: Option<Transmit>,
     /// Buffer for packets of the endpoint itself.
     pub(super) answer: Vec<u8>,
-    /// Since when every read has left datagrams in the socket.
-    behind_since: Option<Instant>,
-    /// Reused between turns, as is `due`.
+    pub(super) backlog: Option<Backlog>,
+    /// Reused between turns.
     datagrams: Vec<Datagram>,
+    /// Connections whose timers are due. They are handled from the end, and before any that become due later.
     due: Vec<u32>,
 }
 
@@ -106,7 +107,7 @@ impl QuicEndpoint {
             outgoing: Vec::new(),
             unsent: None,
             answer: Vec::new(),
-            behind_since: None,
+            backlog: None,
             datagrams: Vec::new(),
             due: Vec::new(),
         })
@@ -178,7 +179,11 @@ impl QuicEndpoint {
         let mut datagrams = std::mem::take(&mut self.datagrams);
         for _ in 0..QUIC_RECEIVES_PER_TURN {
             let more = self.socket.receive(&mut datagrams)?;
-            self.behind_since = more.then(|| self.behind_since.unwrap_or(now));
+            self.note_read(now, datagrams.len(), more);
+            if self.is_overloaded() {
+                // Clients repeat these. If handshakes made the PONGs of sessions late, those would all begin handshakes too.
+                datagrams.retain(|datagram| !datagram.is_initial());
+            }
             datagrams.drain(..).for_each(|datagram| self.handle_datagram(now, datagram));
             if !more {
                 break;
@@ -186,17 +191,6 @@ impl QuicEndpoint {
         }
         self.datagrams = datagrams;
         Ok(())
-    }
-
-    /// Whether the socket's buffer holds all that may arrive in a tick of its loop. The kernel's limit may be too low.
-    pub fn may_wait_for_tick(&self) -> bool {
-        rustix::net::sockopt::socket_recv_buffer_size(&self.socket.udp)
-            .is_ok_and(|bytes| bytes >= QUIC_SOCKET_BYTES)
-    }
-
-    /// For how long datagrams have arrived faster than they were read, if they do.
-    pub fn backlog(&self, now: Instant) -> Option<core::time::Duration> {
-        Some(now.since(self.behind_since?))
     }
 
     fn handle_datagram(&mut self, now: Instant, datagram: Datagram) {
@@ -216,12 +210,15 @@ impl QuicEndpoint {
         }
     }
 
-    /// Runs all timers that are due.
+    /// Runs a limited number of the timers that are due. The next turns run the rest.
     pub fn handle_timeout(&mut self, now: Instant) {
         self.forget_failed(now);
-        let mut due = std::mem::take(&mut self.due);
-        self.timers.expire(now, &mut due);
-        for index in due.drain(..) {
+        if self.due.is_empty() {
+            self.timers.expire(now, &mut self.due);
+        }
+        for _ in 0..if self.backlog(now).is_some() { QUIC_TIMERS_WHILE_BEHIND } else { QUIC_TIMERS_PER_TURN }
+        {
+            let Some(index) = self.due.pop() else { break };
             let Some(connection) = self.connections.get_mut(index) else { continue };
             Timers::fired(now, &mut connection.alarm);
             connection.quic.handle_timeout(self.clock.to_std(now));
@@ -234,20 +231,19 @@ impl QuicEndpoint {
             self.take_events(now, index);
             self.touch(index);
         }
-        self.due = due;
     }
 
     /// Returns when to call [`QuicEndpoint::handle_timeout`] or [`QuicEndpoint::flush`] next; `now` means immediately.
     pub fn poll_timeout(&self, now: Instant) -> Option<Instant> {
-        if !self.touched.is_empty() && self.unsent.is_none() {
+        if !self.due.is_empty() || (!self.touched.is_empty() && self.unsent.is_none()) {
             return Some(now);
         }
         self.timers.poll_timeout().into_iter().chain(self.openings.poll_timeout()).min()
     }
 
-    /// Whether [`QuicEndpoint::flush`] has left something to send.
-    pub fn has_unflushed(&self) -> bool {
-        !self.touched.is_empty() || self.unsent.is_some()
+    /// Whether this turn has left timers to run or packets to send.
+    pub fn has_more(&self) -> bool {
+        !self.due.is_empty() || !self.touched.is_empty() || self.unsent.is_some()
     }
 
     /// Returns the next event. Call it until it returns `None` in each turn.

@@ -14,6 +14,7 @@
 //! stream through WebTransport (`web`).
 
 mod accept;
+mod backlog;
 mod config;
 mod connection;
 mod endpoint;

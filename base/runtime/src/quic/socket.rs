@@ -21,6 +21,13 @@ pub(super) struct Datagram {
     pub(super) bytes: BytesMut,
 }
 
+impl Datagram {
+    /// Whether it begins with an Initial packet: a long header of type 0 (RFC 9000 §17.2.2).
+    pub(super) fn is_initial(&self) -> bool {
+        self.bytes.first().is_some_and(|first| first & 0b1011_0000 == 0b1000_0000)
+    }
+}
+
 /// The result of sending a datagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Sent {
@@ -45,6 +52,11 @@ impl Socket {
         let _ = rustix::net::sockopt::set_socket_send_buffer_size(&udp, QUIC_SOCKET_BYTES);
         let state = UdpSocketState::new(UdpSockRef::from(&udp))?;
         Ok(Self { udp, state, buffer: vec![0; DATAGRAM_BYTES_MAX * QUIC_RECEIVE_BUFFERS].into() })
+    }
+
+    /// Limits what waits to be received. The kernel keeps what it has, and drops what arrives while that is more.
+    pub(super) fn limit_received(&self, bytes: usize) {
+        let _ = rustix::net::sockopt::set_socket_recv_buffer_size(&self.udp, bytes);
     }
 
     /// Returns whether datagrams may be fragmented on the way.

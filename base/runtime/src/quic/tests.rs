@@ -4,13 +4,14 @@ use std::net::{SocketAddr, UdpSocket};
 use std::sync::Arc;
 use std::time::Duration;
 
+use rustix::net::sockopt::socket_recv_buffer_size;
 use rustls::crypto::CryptoProvider;
 use rustls::crypto::ring::cipher_suite::TLS13_AES_128_GCM_SHA256;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, PrivatePkcs8KeyDer};
 use throng_base::Instant;
 
 use super::*;
-use crate::limits::{QUIC_FAILED_KEPT, QUIC_FLUSHES_PER_TURN};
+use crate::limits::{QUIC_BACKLOG_MAX, QUIC_FAILED_KEPT, QUIC_FLUSHES_PER_TURN, QUIC_TIMERS_WHILE_BEHIND};
 use crate::{Clock, Poller, Read};
 
 const LATE: u32 = 77;
@@ -301,21 +302,56 @@ fn above_a_number_of_handshakes_addresses_are_validated_first() {
 }
 
 #[test]
-fn a_server_that_is_behind_drops_new_connections_until_it_has_caught_up() {
-    use crate::limits::{QUIC_BACKLOG_MAX, QUIC_RECEIVE_BUFFERS, QUIC_RECEIVES_PER_TURN};
+fn a_server_that_is_behind_shortens_its_queue_and_drops_new_connections_until_it_has_caught_up() {
+    use crate::limits::{QUIC_RECEIVE_BUFFERS, QUIC_RECEIVES_PER_TURN, QUIC_SOCKET_BYTES_MIN};
     let mut world = World::new(rules());
     let now = world.clock.now();
     let address = world.address;
     let flood = |count| (0..count).for_each(|_| _ = socket().send_to(&[0], address).expect("sent"));
-    flood(QUIC_RECEIVE_BUFFERS * QUIC_RECEIVES_PER_TURN);
+    let turn = QUIC_RECEIVE_BUFFERS * QUIC_RECEIVES_PER_TURN;
+    let buffer = |world: &World| socket_recv_buffer_size(&world.server.socket.udp).expect("a socket");
+    let before = buffer(&world);
+    flood(turn);
+    world.server.handle_readable(now).expect("a socket");
+    assert!(!world.server.is_overloaded());
     world.connect();
     world.client.flush(now);
-    flood(2 * QUIC_RECEIVE_BUFFERS);
-    for at in [now, now + QUIC_BACKLOG_MAX] {
-        world.server.handle_readable(at).expect("a socket");
-    }
-    assert_eq!(world.server.connection_count(), 0);
+    flood(turn);
+    world.server.handle_readable(now + QUIC_BACKLOG_MAX).expect("a socket");
+    assert_eq!((world.server.is_overloaded(), world.server.connection_count()), (true, 0));
+    assert_eq!(buffer(&world), before.min(2 * QUIC_SOCKET_BYTES_MIN), "the kernel doubles it");
     world.until(is_opened);
+    assert_eq!((world.server.is_overloaded(), buffer(&world)), (false, before));
+}
+
+#[test]
+fn the_queue_of_an_overloaded_server_follows_what_it_reads() {
+    let mut world = World::new(rules());
+    let mut now = world.clock.now();
+    let full = socket_recv_buffer_size(&world.server.socket.udp).expect("a socket");
+    world.server.note_read(now, 0, true);
+    for count in [2_000, 1_000, 100_000] {
+        now += QUIC_BACKLOG_MAX;
+        world.server.note_read(now, count, true);
+        assert_eq!(socket_recv_buffer_size(&world.server.socket.udp), Ok(full.min(count * 768)));
+    }
+}
+
+#[test]
+fn an_endpoint_that_is_behind_repeats_only_a_few_packets() {
+    let mut world = World::new(rules());
+    let now = world.clock.now();
+    (0..20).for_each(|_| _ = world.connect());
+    world.client.flush(now);
+    let late = now + Duration::from_secs(3);
+    let repeated = [true, false].map(|is_behind| {
+        world.client.note_read(late, 0, is_behind);
+        world.client.handle_timeout(late);
+        let repeated = world.client.touched.len();
+        world.client.flush(late);
+        (repeated, world.client.has_more())
+    });
+    assert_eq!(repeated, [(QUIC_TIMERS_WHILE_BEHIND, true), (20 - QUIC_TIMERS_WHILE_BEHIND, false)]);
 }
 
 #[test]

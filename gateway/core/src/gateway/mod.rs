@@ -112,6 +112,8 @@ pub struct Gateway {
     /// One entry per session at its `armed` time, and stale entries for earlier times.
     pub(crate) timers: TimerWheel<Key>,
     pub(crate) overdue: Overdue,
+    /// Until then, silence says nothing about a client, because the driver has dropped packets.
+    pub(crate) deaf_until: Instant,
     /// At most one entry per session that has had something queued (`FLAG_AGING`).
     pub(crate) ages: TimerWheel<Key>,
     pub(crate) outputs: VecDeque<Output>,
@@ -172,6 +174,7 @@ impl Gateway {
             budget: Budget::default(),
             timers: TimerWheel::new(TICK, now),
             overdue: Overdue::default(),
+            deaf_until: Instant::ZERO,
             ages: TimerWheel::new(TICK, now),
             outputs: VecDeque::new(),
             dirty: VecDeque::new(),

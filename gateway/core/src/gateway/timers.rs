@@ -112,6 +112,12 @@ impl Gateway {
         self.grace = grace;
     }
 
+    /// Notes that the driver is overloaded and drops packets of unknown sessions. Pings would add to the load, and so
+    /// would the handshakes of clients that were closed for their silence.
+    pub fn handle_dropped_packets(&mut self, now: Instant) {
+        self.deaf_until = now + self.config.heartbeat.shortest();
+    }
+
     /// Returns when the phase of a session ends.
     fn phase_deadline(&self, session: &Session) -> Stamp {
         match session.is_open() && session.registration.is_account() {
@@ -136,6 +142,9 @@ impl Gateway {
         }
         let input = match self.phase_deadline(session) <= now_stamp {
             true => Input::Deadline,
+            false if now < self.deaf_until && !self.attached.contains_key(&key) => {
+                return self.excuse_silence(now, key);
+            }
             false if session.has(FLAG_ASKED) => Input::NoAnswer,
             false => Input::Silence,
         };
@@ -156,14 +165,9 @@ impl Gateway {
     /// a WebSocket ping without running any script. The time for the answer counts from now, not from the
     /// last bytes received: if this loop was suspended for a while, the clients' PINGs are still in the sockets.
     fn ask_for_life(&mut self, now: Instant, key: Key) {
-        let answer_due = self.clock.deadline(now, self.config.heartbeat.shortest());
-        self.warn_of_expiry(now, key, answer_due);
-        let Some(expiry) = self.sessions.get(key).map(|session| self.phase_deadline(session)) else { return };
-        let Some(session) = self.sessions.get_mut(key).filter(|session| session.is_open()) else { return };
+        let Some(session) = self.wait_for_life(now, key) else { return };
         session.raise(FLAG_ASKED);
-        let transport = session.transport;
-        self.arm(key, answer_due.min(expiry));
-        match transport {
+        match session.transport {
             Transport::WebSocket | Transport::Json => {
                 self.push_bytes_unreserved(now, key, Lane::Urgent, websocket_ping());
             }
@@ -171,6 +175,22 @@ impl Gateway {
                 self.push_unreserved(now, key, &Frame::Ping(Ping { wants_answer: true, nonce: 0 }))
             }
         }
+    }
+
+    /// Postpones the check of a silent client. An earlier ping no longer counts, because its answer may have been dropped.
+    fn excuse_silence(&mut self, now: Instant, key: Key) {
+        if let Some(session) = self.wait_for_life(now, key) {
+            session.lower(FLAG_ASKED);
+        }
+    }
+
+    /// Gives a silent client the time for an answer. Returns its session, if that is still open.
+    fn wait_for_life(&mut self, now: Instant, key: Key) -> Option<&mut Session> {
+        let answer_due = self.clock.deadline(now, self.config.heartbeat.shortest());
+        self.warn_of_expiry(now, key, answer_due);
+        let expiry = self.phase_deadline(self.sessions.get(key).filter(|session| session.is_open())?);
+        self.arm(key, answer_due.min(expiry));
+        self.sessions.get_mut(key)
     }
 
     /// Notes that the driver makes a client wait for its turn to handshake. The client gets extra time for the wait,

@@ -137,6 +137,26 @@ fn a_silent_client_is_pinged_before_it_is_closed() {
     }
 }
 
+/// SPEC W-HB-2.
+#[test]
+fn silence_does_not_count_while_the_gateway_drops_packets() {
+    let mut world = World::new();
+    let pinged = world.login("a");
+    world.pass(Duration::from_secs(6));
+    let silent = world.login("b");
+    world.pass(Duration::from_secs(6));
+    assert_eq!(world.received(pinged), ["PING for an answer"]);
+    for _ in 0..30 {
+        world.gateway.handle_dropped_packets(world.now);
+        world.pass(Duration::from_secs(1));
+    }
+    assert_eq!((world.received(pinged), world.received(silent)), (vec![], vec![]));
+    world.pass(Duration::from_secs(15));
+    for key in [pinged, silent] {
+        assert_eq!(world.received(key), ["PING for an answer", "CLOSE HEARTBEAT_TIMEOUT"]);
+    }
+}
+
 /// SPEC W-HB-2, W-WS-5: a hidden page in a browser does no more than this.
 #[test]
 fn a_client_that_only_answers_pings_keeps_its_session() {
