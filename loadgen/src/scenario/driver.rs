@@ -18,7 +18,7 @@ use crate::identity::Identities;
 use crate::latency::Latency;
 use crate::limits::{
     CALLS_MAX, DESCRIPTORS_SPARE, QUIC_ALONE_MAX, QUIC_ALONE_SESSIONS, QUIC_CONNECTING_MIN,
-    QUIC_SESSION_BYTES_MIN, SESSION_BYTES_MIN, SET_UP_MAX,
+    QUIC_HUGE_PAGES_FROM, QUIC_SESSION_BYTES_MIN, SESSION_BYTES_MIN, SET_UP_MAX,
 };
 use crate::live::Progress;
 use crate::options::Credentials;
@@ -168,6 +168,9 @@ impl Driver {
             )));
         }
         bounds::fit(sessions, "sessions", if is_quic { QUIC_SESSION_BYTES_MIN } else { SESSION_BYTES_MIN })?;
+        if is_quic && sessions >= QUIC_HUGE_PAGES_FROM {
+            let _ = rustix::thread::disable_transparent_huge_pages(false);
+        }
         let observer = Observer::new(common, &fleet)?;
         let now = observer.started;
         Ok(Self {
