@@ -96,11 +96,10 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
             }
             systems.reverse(); // the first to run has a cooler machine
         }
-        let states = systems.iter().filter_map(|(name, home)| Some((*name, &home.as_ref()?.facts)));
+        let ours = systems.iter().filter(|(name, _)| *name != "baseline");
+        let states = ours.filter_map(|(name, home)| Some((*name, &home.as_ref()?.facts)));
         let setup = json!({ "users": users, "states": BTreeMap::from_iter(states) });
-        // Published results show only the present build.
-        let is_full = users >= USERS && rounds >= 3 && bench.options.given("--baseline").is_none();
-        tally += all.report(load, setup, is_full)?;
+        tally += all.report(load, setup, users >= USERS && rounds >= 3)?;
     }
     Ok(tally)
 }

@@ -69,6 +69,11 @@ impl Table {
         self.0.get(figure)?.get(system).cloned()
     }
 
+    /// Results show only the present build.
+    fn forget_baseline(&mut self) {
+        self.0.values_mut().for_each(|systems| drop(systems.remove("baseline")));
+    }
+
     /// Prints the medians, and compares them with the targets of the load.
     fn report(&self, load: &str, title: &str) -> Tally {
         let of = |figure: &str, system: &str| self.values(figure, system).map(median);
@@ -119,10 +124,12 @@ impl Rounds {
         let mut tally = Tally::one(state >= STATE_PER_CACHE);
         if self.curve.is_empty() {
             tally += self.figures.report(load, load);
+            self.figures.forget_baseline();
             result["figures"] = json!(self.figures.0);
         } else {
-            for (rate, table) in &self.curve {
+            for (rate, table) in &mut self.curve {
                 tally += table.report(load, &format!("{rate} a second"));
+                table.forget_baseline();
                 result["curve"][rate.to_string()] = json!(table.0);
             }
             result["plot"] = self.plot();
