@@ -25,12 +25,15 @@ struct Transport {
     bytes_max: f64,
     /// Its CPU time while the sessions are idle.
     cores_max: f64,
+    /// How far the generator's priority is lowered. QUIC clients repeat what a gateway answers late, so a generator that took the
+    /// gateway's CPU time would multiply the load. Its own delays count as latency.
+    niceness: i32,
 }
 
 const TRANSPORTS: [Transport; 3] = [
-    Transport { scheme: "wss", bytes_max: 5.0e9, cores_max: 0.7 },
-    Transport { scheme: "ws", bytes_max: 5.0e9, cores_max: 0.7 },
-    Transport { scheme: "quic", bytes_max: 8.5e9, cores_max: 1.5 },
+    Transport { scheme: "wss", bytes_max: 5.0e9, cores_max: 0.7, niceness: 0 },
+    Transport { scheme: "ws", bytes_max: 5.0e9, cores_max: 0.7, niceness: 0 },
+    Transport { scheme: "quic", bytes_max: 8.5e9, cores_max: 1.5, niceness: 5 },
 ];
 
 /// Maximum size of the router's session registry, in bytes per session.
@@ -69,7 +72,7 @@ pub(crate) fn run(args: &[String]) -> Result<Tally> {
     );
     let args = Vec::from_iter(["profile", &profile].into_iter().chain(words.split(' ')));
     println!("{sessions} sessions over {scheme}; progress of the generator:");
-    let (report, samples) = sampled(&servers, &loadgen, scheme, &args)?;
+    let (report, samples) = sampled(&servers, &loadgen, transport, &args)?;
 
     let fullest = samples.iter().max_by(|one, other| one.bytes().total_cmp(&other.bytes()));
     let fullest = fullest.context("no samples")?;
@@ -123,12 +126,20 @@ impl Sample {
 }
 
 /// Runs the generator, and takes a sample every second.
-fn sampled(servers: &Servers, loadgen: &Path, scheme: &str, args: &[&str]) -> Result<(Value, Vec<Sample>)> {
+fn sampled(
+    servers: &Servers,
+    loadgen: &Path,
+    transport: Transport,
+    args: &[&str],
+) -> Result<(Value, Vec<Sample>)> {
     let pid = servers.gateway_pid();
     let slab = bytes("/proc/meminfo", "Slab:")?;
     let mut samples = Vec::new();
     thread::scope(|scope| {
-        let run = scope.spawn(|| servers.load_aloud(loadgen, scheme, args));
+        let run = scope.spawn(|| {
+            rustix::process::nice(transport.niceness)?; // only of this thread, and of the processes that it starts
+            servers.load_aloud(loadgen, transport.scheme, args)
+        });
         while !run.is_finished() {
             // A gateway that is too busy to answer leaves a gap.
             if let Some(messages) = messages(&servers.operations(0)) {
