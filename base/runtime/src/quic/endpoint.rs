@@ -216,8 +216,8 @@ impl QuicEndpoint {
         if self.due.is_empty() {
             self.timers.expire(now, &mut self.due);
         }
-        for _ in 0..if self.backlog(now).is_some() { QUIC_TIMERS_WHILE_BEHIND } else { QUIC_TIMERS_PER_TURN }
-        {
+        let limit = if self.backlog.is_some() { QUIC_TIMERS_WHILE_BEHIND } else { QUIC_TIMERS_PER_TURN };
+        for _ in 0..limit {
             let Some(index) = self.due.pop() else { break };
             let Some(connection) = self.connections.get_mut(index) else { continue };
             Timers::fired(now, &mut connection.alarm);
