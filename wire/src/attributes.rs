@@ -43,6 +43,9 @@ pub const CALL: u16 = 8;
 /// The message is a notice that a backend has sent on behalf of a user. The value is empty. Gateways refuse it in a PUBLISH.
 pub const SYSTEM: u16 = 9;
 
+/// The message mentions the members who were online (SPEC W-ATT-8). The value is empty.
+pub const HERE: u16 = 10;
+
 /// The first id for applications. Servers store these attributes and return them unchanged. All lower ids are reserved
 /// for the protocol (SPEC W-ATT-2).
 pub const APPLICATION_ATTRIBUTE_MIN: u16 = 64;
@@ -118,7 +121,15 @@ impl<'a> AttributesRef<'a> {
         let is_defined = |id| {
             matches!(
                 id,
-                TARGET | THREAD | REPLY_TO | MENTIONS | FILES | SILENT | SYSTEM | APPLICATION_ATTRIBUTE_MIN..
+                TARGET
+                    | THREAD
+                    | REPLY_TO
+                    | MENTIONS
+                    | FILES
+                    | SILENT
+                    | SYSTEM
+                    | HERE
+                    | APPLICATION_ATTRIBUTE_MIN..
             )
         };
         self.iter().all(|(id, _)| is_defined(id))

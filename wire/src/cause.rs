@@ -141,7 +141,7 @@ causes! {
     Mentions UNSUPPORTED
         "Mentions are the numbers of members, in rising order. Sort them, and name each once.";
     TooManyMentions LIMIT
-        "A message mentions at most 50 members. Name fewer, or mention everyone.";
+        "A message mentions at most 50 members, or 200 with here. Name fewer, or mention everyone.";
     NoMessage NO_TARGET
         "This message does not exist, is hidden from you, or was deleted. Check its seq.";
     NoThread NO_TARGET
@@ -222,6 +222,14 @@ causes! {
         "This part of the old history is missing or damaged. Ask the operator to bring it back from a backup.";
     Guest FORBIDDEN
         "A guest takes part in the groups to which they were added, and writes only to their members. Ask a member for anything else.";
+    Archived FORBIDDEN
+        "This group is archived. An admin of the group can restore it.";
+    StaysOpen UNSUPPORTED
+        "An open channel cannot become private. Create a group instead.";
+    OwnerOpens FORBIDDEN
+        "Only an owner opens a group, and decides about its earlier messages. Ask an owner.";
+    HereInThread UNSUPPORTED
+        "A reply in a thread cannot mention those who are online. Leave here out, or send it to the chat too.";
 }
 
 impl Cause {
@@ -260,6 +268,7 @@ mod tests {
             (Cause::PeopleList, PEOPLE_LIST_MAX),
             (Cause::Attributes, ATTRIBUTES_MAX),
             (Cause::TooManyMentions, MENTIONS_MAX),
+            (Cause::TooManyMentions, MENTIONS_HERE_MAX),
             (Cause::OwnReactions, MEMBER_EMOJI_MAX),
             (Cause::Reactions, MESSAGE_EMOJI_MAX),
             (Cause::Pins, PINS_MAX),

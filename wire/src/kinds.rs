@@ -2,7 +2,7 @@
 //! generated from [`KINDS`] ([decision 0078](../../docs/decisions/0078-one-table-for-all-kinds-of-events.md)).
 
 use crate::attributes::{
-    APPLICATION_ATTRIBUTE_MIN, AttributesRef, FILES, MENTIONS, REPLY_TO, SILENT, SYSTEM, TARGET, THREAD,
+    APPLICATION_ATTRIBUTE_MIN, AttributesRef, FILES, HERE, MENTIONS, REPLY_TO, SILENT, SYSTEM, TARGET, THREAD,
 };
 use crate::event::EventKind;
 
@@ -28,7 +28,7 @@ pub enum Carries {
     Target,
     /// [`TARGET`], and perhaps [`MENTIONS`] of single members.
     TargetAndMentions,
-    /// Any of [`THREAD`], [`REPLY_TO`], [`MENTIONS`], [`FILES`], [`SILENT`], [`SYSTEM`] and those of the application.
+    /// Any of [`THREAD`], [`REPLY_TO`], [`MENTIONS`], [`FILES`], [`SILENT`], [`SYSTEM`], [`HERE`] and those of the application.
     MessageAttributes,
 }
 
@@ -92,7 +92,14 @@ impl KindRules {
             Carries::MessageAttributes => ids.all(|id| {
                 matches!(
                     id,
-                    THREAD | REPLY_TO | MENTIONS | FILES | SILENT | SYSTEM | APPLICATION_ATTRIBUTE_MIN..
+                    THREAD
+                        | REPLY_TO
+                        | MENTIONS
+                        | FILES
+                        | SILENT
+                        | SYSTEM
+                        | HERE
+                        | APPLICATION_ATTRIBUTE_MIN..
                 )
             }),
         }

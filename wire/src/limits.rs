@@ -41,6 +41,10 @@ pub const ATTRIBUTES_MAX: usize = 1024;
 /// Member numbers in the attribute `mentions`.
 pub const MENTIONS_MAX: usize = 50;
 
+/// The same for a message with `here`. The deletion of the message must be able to retract them all.
+pub const MENTIONS_HERE_MAX: usize = 200;
+const _: () = assert!(MENTIONS_HERE_MAX <= RETRACTIONS_MAX);
+
 /// Files of one message. Their ids take 170 of the 1,024 bytes of its attributes.
 pub const FILES_MAX: usize = 10;
 

@@ -40,6 +40,12 @@ pub enum Setting {
     Listed(bool),
     /// Invitation links that were made before this event are revoked.
     InvitationsFrom(Seq),
+    /// Whether the channel takes no more messages.
+    Archived(bool),
+    /// Whether a group has become an open channel. That cannot be undone.
+    Open(bool),
+    /// Users who join cannot read the events before this one.
+    HistoryFrom(Seq),
 }
 
 /// The lowest role that each operation needs, the pause between messages, and what new members can read.
@@ -57,6 +63,8 @@ pub struct Rules {
     pub slow_mode_s: u32,
     /// Whether users who join can read only the events from their joining on (SPEC W-SET-8).
     pub hides_history: bool,
+    /// Whether the channel takes no more messages (SPEC W-SET-14).
+    pub is_archived: bool,
 }
 
 impl Rules {
@@ -68,6 +76,7 @@ impl Rules {
         rename: Role::Admin,
         slow_mode_s: 0,
         hides_history: false,
+        is_archived: false,
     };
 }
 
@@ -92,6 +101,10 @@ pub struct ChannelSettings {
     pub is_listed: bool,
     /// Invitation links that were made before this event are revoked.
     pub invitations_from: Seq,
+    /// Whether an open channel began as a group (SPEC W-SET-15).
+    pub is_opened: bool,
+    /// Users who join cannot read the events before this one (SPEC W-SET-16).
+    pub history_from: Seq,
 }
 
 /// Begins an avatar that names a blob (SPEC W-SET-11).
@@ -111,6 +124,9 @@ impl Setting {
     /// The id of [`Self::HideHistory`].
     pub const HIDE_HISTORY: u16 = 9;
 
+    /// The id of [`Self::Archived`]. Throng 0.1 has the lower ids.
+    pub const ARCHIVED: u16 = 12;
+
     /// Reads a setting.
     ///
     /// # Errors
@@ -121,6 +137,7 @@ impl Setting {
             &[number] => Role::from_number(number).filter(|role| *role > Role::Reader).ok_or(Cause::Setting),
             _ => Err(Cause::Setting),
         };
+        let flag = || if matches!(value, [] | [0 | 1]) { Ok(value == [1]) } else { Err(Cause::Setting) };
         Ok(match id {
             1 => Self::Name(text::read(value, NAME_MAX, false)?),
             2 => Self::Topic(text::read(value, TOPIC_MAX, true)?),
@@ -135,9 +152,12 @@ impl Setting {
                     .filter(|s| *s <= SLOW_MODE_S_MAX)
                     .ok_or(Cause::SlowMode)?,
             ),
-            Self::HIDE_HISTORY if matches!(value, [] | [0 | 1]) => Self::HideHistory(value == [1]),
-            10 if matches!(value, [] | [0 | 1]) => Self::Listed(value == [1]),
+            Self::HIDE_HISTORY => Self::HideHistory(flag()?),
+            10 => Self::Listed(flag()?),
             11 => Self::InvitationsFrom(Seq(number(value)?)),
+            Self::ARCHIVED => Self::Archived(flag()?),
+            13 => Self::Open(flag()?),
+            14 => Self::HistoryFrom(Seq(number(value)?)),
             _ => return Err(Cause::Setting),
         })
     }
@@ -177,6 +197,9 @@ impl Setting {
             Self::HideHistory(_) => Self::HIDE_HISTORY,
             Self::Listed(_) => 10,
             Self::InvitationsFrom(_) => 11,
+            Self::Archived(_) => Self::ARCHIVED,
+            Self::Open(_) => 13,
+            Self::HistoryFrom(_) => 14,
         }
     }
 
@@ -191,8 +214,10 @@ impl Setting {
             Self::MentionAll(lowest) => role(*lowest, Rules::DEFAULT.mention_all),
             Self::Rename(lowest) => role(*lowest, Rules::DEFAULT.rename),
             Self::SlowMode(seconds) => number_value((*seconds).into()),
-            Self::HideHistory(is_on) | Self::Listed(is_on) => number_value((*is_on).into()),
-            Self::InvitationsFrom(seq) => number_value(seq.0.min(varint::MAX)),
+            Self::HideHistory(is_on) | Self::Listed(is_on) | Self::Archived(is_on) | Self::Open(is_on) => {
+                number_value((*is_on).into())
+            }
+            Self::InvitationsFrom(seq) | Self::HistoryFrom(seq) => number_value(seq.0.min(varint::MAX)),
         }
     }
 }
@@ -232,6 +257,9 @@ impl ChannelSettings {
             Setting::HideHistory(is_hidden) => replace(&mut self.rules.hides_history, is_hidden),
             Setting::Listed(is_listed) => replace(&mut self.is_listed, is_listed),
             Setting::InvitationsFrom(seq) => replace(&mut self.invitations_from, seq),
+            Setting::Archived(is_archived) => replace(&mut self.rules.is_archived, is_archived),
+            Setting::Open(is_opened) => replace(&mut self.is_opened, is_opened),
+            Setting::HistoryFrom(seq) => replace(&mut self.history_from, seq),
         }
     }
 
@@ -248,7 +276,8 @@ impl ChannelSettings {
 
     /// All settings that do not have their default value.
     pub fn write(&self) -> Attributes {
-        let Self { name, topic, avatar, rules, is_listed, invitations_from } = self.clone();
+        let Self { name, topic, avatar, rules, is_listed, invitations_from, is_opened, history_from } =
+            self.clone();
         let all = [
             Setting::Name(name),
             Setting::Topic(topic),
@@ -261,6 +290,9 @@ impl ChannelSettings {
             Setting::HideHistory(rules.hides_history),
             Setting::Listed(is_listed),
             Setting::InvitationsFrom(invitations_from),
+            Setting::Archived(rules.is_archived),
+            Setting::Open(is_opened),
+            Setting::HistoryFrom(history_from),
         ];
         let changed: Vec<_> = all.into_iter().filter(|setting| !setting.value().is_empty()).collect();
         Setting::write_all(&changed).expect("each setting occurs once, and all at their longest fit")

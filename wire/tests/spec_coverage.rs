@@ -136,7 +136,7 @@ fn kinds() -> String {
             Carries::Target => "client | `target`, always",
             Carries::TargetAndMentions => "client | `target`, always; `mentions`",
             Carries::MessageAttributes => {
-                "client | `thread`, `reply_to`, `mentions`, `files`, `silent`, the application's"
+                "client | `thread`, `reply_to`, `mentions`, `files`, `silent`, `here`, the application's"
             }
         };
         let erasure = match erasure {
@@ -189,6 +189,7 @@ fn limits() -> String {
         ("frame without its body", format!("{FRAME_OVERHEAD_MAX} bytes")),
         ("attributes of an event", format!("{ATTRIBUTES_MAX} bytes")),
         ("members in `mentions`", MENTIONS_MAX.to_string()),
+        ("members in `mentions`, with `here`", MENTIONS_HERE_MAX.to_string()),
         ("emoji of a reaction", format!("{EMOJI_MAX} bytes")),
         (
             "different emoji of a message, and those of one member",

@@ -2,6 +2,7 @@
 
 mod consent;
 pub(crate) mod history;
+mod housekeeping;
 mod kinds;
 mod limits;
 mod links;

@@ -13,7 +13,7 @@ pub(super) fn group(people: &mut [Person; 3], class: &str, members: usize) -> St
 }
 
 /// Waits until the only chat of a person has this head. Returns its unread messages, mentions, replies and mentions in those.
-fn counts(person: &mut Person, head: u64) -> [u64; 4] {
+pub(super) fn counts(person: &mut Person, head: u64) -> [u64; 4] {
     let row = rig::wait("the inbox has moved", || {
         Some(person.get("/v1/channels")["channels"][0].clone()).filter(|row| row["head"] == head)
     });

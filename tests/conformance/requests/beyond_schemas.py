@@ -113,6 +113,7 @@ RULES = {
         "set_webhook",
         'The header "(?i:connection|expect|host|keep-alive|te|trailer|upgrade|(content|proxy|transfer|webhook)-.*)" is reserved',
     ),
+    "a meeting address is a URL without credentials": Rule("change_features", "A meeting address is", lambda case: case.body.get("meeting_url")),
     "a search has a grammar": Rule("search_messages", "A query has at most|Add a word|Write dates like|After has:"),
     "a payload of Slack has something to show": Rule("post_to_hook", "The payload has nothing to show"),
     "a photo is a picture": Rule("set_channel_photo set_own_photo", "A photo is an undamaged"),
@@ -131,6 +132,9 @@ RULES = {
     ),
     "a guest has no role": Rule("change_person", "A bot, a moderator or an admin cannot be a guest"),
     "only an open channel is listed": Rule("change_channel", "Only an open channel", lambda case: case.body.get("listed")),
+    "an open channel stays open": Rule("change_channel", "An open channel cannot become", lambda case: case.body.get("open") is False),
+    "only `here` has over 50 mentions": Rule("send_message", "A message mentions at most 50", lambda case: not case.body.get("here")),
+    "a thread has no `here`": Rule("send_message", "A reply in a thread cannot mention", lambda case: case.body.get("here")),
     "only a backend sends system messages": Rule("send_message", "Only a backend", lambda case: case.body.get("system")),
     "the operator names the apps": Rule("subscribe_to_push", "This server has no such app"),
 }

@@ -3,12 +3,12 @@
 use bytes::BytesMut;
 
 use super::{
-    Attributes, AttributesError, AttributesRef, FILES, MENTIONS, REPLY_TO, SILENT, SYSTEM, TARGET, THREAD,
-    files,
+    Attributes, AttributesError, AttributesRef, FILES, HERE, MENTIONS, REPLY_TO, SILENT, SYSTEM, TARGET,
+    THREAD, files,
 };
 use crate::cause::Cause;
 use crate::ids::{MemberNo, Seq};
-use crate::limits::MENTIONS_MAX;
+use crate::limits::{MENTIONS_HERE_MAX, MENTIONS_MAX};
 use crate::varint;
 
 /// The member number that stands for everyone in a list of mentions.
@@ -42,7 +42,17 @@ impl AttributesRef<'_> {
 
     /// The mentioned members in rising order; [`EVERYONE`] stands for all of them. Empty if there are none.
     pub fn mentions(self) -> Vec<MemberNo> {
-        self.get(MENTIONS).and_then(|value| read_mentions(value).ok()).unwrap_or_default()
+        self.get(MENTIONS).and_then(|value| self.read_mentions(value).ok()).unwrap_or_default()
+    }
+
+    /// Whether the message mentions the members who were online.
+    pub fn is_here(self) -> bool {
+        self.get(HERE).is_some()
+    }
+
+    /// How many members the message may mention.
+    pub fn mentions_max(self) -> usize {
+        if self.is_here() { MENTIONS_HERE_MAX } else { MENTIONS_MAX }
     }
 
     /// Whether the mentions include [`EVERYONE`], which comes first.
@@ -63,11 +73,29 @@ impl AttributesRef<'_> {
         self.iter().try_for_each(|(id, value)| match id {
             TARGET | REPLY_TO => read_seq(value).map(drop),
             THREAD => read_thread(value).map(drop),
-            MENTIONS => read_mentions(value).map(drop),
+            MENTIONS => self.read_mentions(value).map(drop),
             FILES => files::check(value),
-            SILENT | SYSTEM if !value.is_empty() => Err(Cause::Kind),
+            SILENT | SYSTEM | HERE if !value.is_empty() => Err(Cause::Kind),
+            HERE if self.is_only_in_thread() => Err(Cause::HereInThread),
             _ => Ok(()),
         })
+    }
+
+    fn read_mentions(self, mut value: &[u8]) -> Result<Vec<MemberNo>, Cause> {
+        let most = self.mentions_max();
+        let mut members: Vec<MemberNo> = Vec::new();
+        while !value.is_empty() {
+            let member = varint::decode(&mut value).ok().and_then(|member| u32::try_from(member).ok());
+            let member = MemberNo(member.ok_or(Cause::Mentions)?);
+            if members.last().is_some_and(|&last| last >= member) {
+                return Err(Cause::Mentions);
+            }
+            if members.len() == most {
+                return Err(Cause::TooManyMentions);
+            }
+            members.push(member);
+        }
+        if members.is_empty() { Err(Cause::Mentions) } else { Ok(members) }
     }
 }
 
@@ -136,6 +164,14 @@ impl Attributes {
         self.with(SYSTEM, &[])
     }
 
+    /// These attributes for a message that mentions the members who are online (SPEC W-ATT-8).
+    ///
+    /// # Errors
+    /// [`AttributesError`] if the attributes become too long, or have this one already.
+    pub fn with_here(&self) -> Result<Self, AttributesError> {
+        self.with(HERE, &[])
+    }
+
     pub(super) fn with(&self, id: u16, value: &[u8]) -> Result<Self, AttributesError> {
         Self::new(self.as_ref().iter().chain([(id, value)]))
     }
@@ -162,22 +198,6 @@ fn read_thread(mut value: &[u8]) -> Result<(Seq, bool), Cause> {
         (Ok(first @ 1..), [] | [1]) => Ok((Seq(first), !value.is_empty())),
         _ => Err(Cause::EventNumber),
     }
-}
-
-fn read_mentions(mut value: &[u8]) -> Result<Vec<MemberNo>, Cause> {
-    let mut members: Vec<MemberNo> = Vec::new();
-    while !value.is_empty() {
-        let member = varint::decode(&mut value).ok().and_then(|member| u32::try_from(member).ok());
-        let member = MemberNo(member.ok_or(Cause::Mentions)?);
-        if members.last().is_some_and(|&last| last >= member) {
-            return Err(Cause::Mentions);
-        }
-        if members.len() == MENTIONS_MAX {
-            return Err(Cause::TooManyMentions);
-        }
-        members.push(member);
-    }
-    if members.is_empty() { Err(Cause::Mentions) } else { Ok(members) }
 }
 
 #[cfg(test)]

@@ -11,6 +11,8 @@ fn full() -> ChannelSettings {
         avatar: "x".repeat(AVATAR_MAX).into(),
         is_listed: true,
         invitations_from: Seq(1 << 60),
+        is_opened: true,
+        history_from: Seq(1 << 60),
         rules: Rules {
             post: Role::Owner,
             add: Role::Owner,
@@ -18,6 +20,7 @@ fn full() -> ChannelSettings {
             rename: Role::Member,
             slow_mode_s: SLOW_MODE_S_MAX,
             hides_history: true,
+            is_archived: true,
         },
     }
 }
@@ -27,7 +30,7 @@ fn the_longest_settings_fit_and_round_trip() {
     // SPEC W-SET-4
     let full = full();
     assert_eq!(ChannelSettings::read(full.write().as_ref()), full);
-    assert_eq!(full.write().as_ref().iter().count(), 11, "none has its default value");
+    assert_eq!(full.write().as_ref().iter().count(), 14, "none has its default value");
     assert_eq!(ChannelSettings::default().write(), Attributes::NONE);
 }
 
@@ -35,7 +38,7 @@ fn the_longest_settings_fit_and_round_trip() {
 fn an_empty_value_resets_a_setting() {
     // SPEC W-SET-1
     let mut settings = full();
-    for id in 1..=11 {
+    for id in 1..=14 {
         assert!(settings.set(&Setting::read(id, &[]).expect("every setting has a default")));
     }
     assert_eq!(settings, ChannelSettings::default());
@@ -45,7 +48,7 @@ fn an_empty_value_resets_a_setting() {
 fn changes_of_another_form_are_refused() {
     // SPEC W-SET-2
     let numbers = [(4, "\x03"), (4, "\x04"), (4, "\0\0"), (8, "\x01\x01"), (8, "@\x01"), (9, "\x02")];
-    for (id, value) in numbers.into_iter().chain([(10, "x"), (12, "x")]) {
+    for (id, value) in numbers.into_iter().chain([(10, "x"), (12, "x"), (13, "x"), (15, "")]) {
         assert_eq!(read(id, value), Err(Cause::Setting), "{id} {value:?}");
     }
     assert_eq!(Setting::read(8, &[0x80, 1, 0x51, 0x81]), Err(Cause::SlowMode), "a day and a second");

@@ -120,6 +120,10 @@ fn setting(setting: &Setting) -> String {
         Setting::Listed(true) => "the directory: listed".into(),
         Setting::Listed(false) => "the directory: not listed".into(),
         Setting::InvitationsFrom(_) => "invitation links: revoked".into(),
+        Setting::Archived(true) => "the group: archived".into(),
+        Setting::Archived(false) => "the group: restored".into(),
+        Setting::Open(_) => "the group: open to everyone".into(),
+        Setting::HistoryFrom(seq) => format!("the history for new members: from event {}", seq.0.max(1)),
         Setting::HideHistory(true) => "the history for new members: hidden".into(),
         Setting::HideHistory(false) => "the history for new members: visible".into(),
     }

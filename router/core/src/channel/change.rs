@@ -16,7 +16,7 @@ use throng_wire::emoji::is_same;
 use throng_wire::event::{Event, EventKind, Origin};
 use throng_wire::frame::ChannelClass;
 use throng_wire::ids::{BlobId, MemberNo, Seq, ServerTs, UserId};
-use throng_wire::limits::{MENTIONS_MAX, PINS_MAX};
+use throng_wire::limits::PINS_MAX;
 use throng_wire::{Action, AttributesRef, Reaction};
 
 use super::changes::{Changed, Current, Edit, OwnEmoji, PINS};
@@ -176,7 +176,7 @@ impl Channel {
         }
         changed.mentions.extend(added.iter().map(|member| (self.head.next(), *member)));
         let fits = message.attributes.with_mentions(&changed.mentioned(None)).is_ok();
-        Ok(if fits && known.len() + added.len() <= MENTIONS_MAX {
+        Ok(if fits && known.len() + added.len() <= sent.mentions_max() {
             Ok(())
         } else {
             Err(Cause::TooManyMentions)

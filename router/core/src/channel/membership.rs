@@ -11,7 +11,7 @@
 use throng_wire::cause::Cause;
 use throng_wire::event::{EventKind, Membership, Restriction};
 use throng_wire::frame::{ChannelClass, Mark, Role};
-use throng_wire::ids::{ChannelId, MemberNo, Seq, ServerTs, UserId};
+use throng_wire::ids::{ChannelId, MemberNo, ServerTs, UserId};
 use throng_wire::limits::{CHANNEL_WEBHOOKS_MAX, CREATE_MEMBERS_MAX, PROGRAMS_PER_PERSON_MAX};
 use throng_wire::peer::Admission;
 
@@ -156,8 +156,9 @@ impl Channel {
         }
         let actor = if joins_self { None } else { self.members.find_present(disk, &change.actor)? };
         let operation = if known.is_some() { Operation::AddAgain } else { Operation::Add };
+        let rules = self.rules_for_adding(&record);
         if let Some(actor) = &actor
-            && let Err(cause) = authorize(self.role_of(actor, now), &self.rules(), self.is_held, operation)
+            && let Err(cause) = authorize(self.role_of(actor, now), &rules, self.is_held, operation)
         {
             return Ok(Outcome::Refused(cause));
         }
@@ -229,7 +230,7 @@ impl Channel {
         let seq = self.append_own(ts, EventKind::JOINED, by, Membership { user, member }.encode());
         let mark = Mark { seq, messages: self.messages };
         let at = self.time(ts);
-        let floor = if self.rules().hides_history { seq } else { Seq(0) };
+        let floor = self.floor_after_joining(&record, seq);
         let join = |record: &mut MemberRecord| {
             let is_accepted = user.is_program() && record.is_proven(); // its owner could otherwise hide it from sanctions
             record.added = Added { by, mark, at, admission, is_accepted };

@@ -32,6 +32,7 @@ mod invitations;
 mod key_epoch;
 mod members;
 mod membership;
+mod opening;
 pub(crate) mod outbox;
 mod page;
 mod person;

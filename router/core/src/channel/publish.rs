@@ -177,7 +177,8 @@ impl Channel {
         let rules = self.rules();
         let check = |operation| authorize(role, &rules, self.is_held, operation).map_err(Outcome::Refused);
         let mut verdict = Ok(());
-        if !publish.attributes.as_ref().is_empty() && publish.attributes.as_ref().mentions_all() {
+        let attributes = publish.attributes.as_ref();
+        if !attributes.is_empty() && (attributes.mentions_all() || attributes.is_here()) {
             verdict = check(Operation::MentionAll);
         }
         if is_post(publish) {

@@ -8,9 +8,9 @@
 //! | edit an own message | as for sending |
 //! | delete a message of others, change the rules, add a former member while the history is hidden | admin |
 //! | remove, mute or ban a member, change its role | admin, and above that member |
-//! | delete the channel | owner |
+//! | open a group, decide about its earlier messages, delete the channel | owner |
 //!
-//! A muted member counts as a reader. The service reads all events of its tenant (`Channel::reader`). It can only appoint
+//! In an archived channel, no one sends, edits, reacts or pins. A muted member counts as a reader. The service reads all events of its tenant (`Channel::reader`). It can only appoint
 //! an owner, and delete the channel.
 
 use throng_wire::Rules;
@@ -43,6 +43,8 @@ pub(super) enum Operation {
     /// Pin or unpin a message. Pins describe a channel like its topic.
     Pin,
     ChangeRules,
+    /// Make a group open, or change from where newcomers read.
+    Open,
     /// Delete the channel.
     Close,
     /// Remove, mute or ban a member who has this role.
@@ -64,6 +66,11 @@ pub(super) enum Operation {
 /// A cause with the code FORBIDDEN. It names the hold only to those who could do it otherwise.
 pub(super) fn authorize(role: Role, rules: &Rules, is_held: bool, operation: Operation) -> Result<(), Cause> {
     let (is_allowed, cause) = match operation {
+        Operation::Post | Operation::MentionAll | Operation::EditOwn | Operation::React | Operation::Pin
+            if rules.is_archived =>
+        {
+            (false, Cause::Archived)
+        }
         Operation::Post | Operation::EditOwn => (role >= rules.post, Cause::MayNotPost),
         Operation::MentionAll => (role >= rules.mention_all, Cause::MayNotMentionAll),
         Operation::EditOther => (false, Cause::NotAuthor),
@@ -76,6 +83,7 @@ pub(super) fn authorize(role: Role, rules: &Rules, is_held: bool, operation: Ope
             (role >= rules.add && (may_delete || !rules.hides_history), Cause::MayNotAdd)
         }
         Operation::Rename | Operation::Pin => (role >= rules.rename, Cause::MayNotRename),
+        Operation::Open => (role == Role::Owner, Cause::OwnerOpens),
         Operation::Close => (role == Role::Owner, Cause::NeedsOwner),
         Operation::Restrict(other) => (role >= Role::Admin && role > other, Cause::NeedsHigherRole),
         Operation::ChangeRole { from, to } => {

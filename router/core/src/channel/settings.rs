@@ -101,6 +101,11 @@ impl Channel {
         self.settings.row.as_ref().map_or(Rules::DEFAULT, |row| row.values.rules)
     }
 
+    /// The settings; `None` if all have their default value.
+    pub(super) fn setting_values(&self) -> Option<&ChannelSettings> {
+        self.settings.row.as_ref().map(|row| &row.values)
+    }
+
     /// The settings that are not the default.
     pub(crate) fn settings(&self) -> Attributes {
         self.settings.write()
@@ -193,6 +198,9 @@ impl Channel {
             *set_by = seq;
         }
         erased.into_iter().try_for_each(|(id, earlier)| self.erase_setting(state, replica, earlier, id))?;
+        if row.values.is_opened {
+            self.class = ChannelClass::Open;
+        }
         self.settings = Settings::changed(row);
         self.outcome((state, replica), actor)
     }
@@ -224,13 +232,15 @@ impl Channel {
             return Err(Cause::Direct);
         }
         let changes = Setting::read_all(configure.changes.as_ref())?;
-        if self.class != ChannelClass::Open && changes.contains(&Setting::Listed(true)) {
+        let is_open = self.class == ChannelClass::Open || changes.contains(&Setting::Open(true));
+        if !is_open && changes.contains(&Setting::Listed(true)) {
             return Err(Cause::OnlyOpenIsListed);
         }
         let is_description = changes.iter().all(Setting::is_description);
         let operation = if is_description { Operation::Rename } else { Operation::ChangeRules };
-        authorize(self.role_of(actor, now), &self.rules(), self.is_held, operation)?;
-        Ok(changes)
+        let role = self.role_of(actor, now);
+        authorize(role, &self.rules(), self.is_held, operation)?;
+        self.check_opening(role, changes)
     }
 
     /// Removes one setting from an earlier event. The others stay, because clients may still need them.

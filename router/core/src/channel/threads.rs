@@ -105,7 +105,7 @@ impl Channel {
             is_in_chat: event.counts_as_message(),
             is_silent: attributes.is_silent(),
             mentions_all: attributes.mentions_all(),
-            mentioned: users(attributes.mentions())?,
+            mentioned: users(named_in(event))?,
             invited: if reply.messages == 1 || self.class == ChannelClass::Direct {
                 users(self.invited_by(&start))?
             } else {
@@ -118,7 +118,13 @@ impl Channel {
     fn invited_by(&self, first: &Event) -> Vec<MemberNo> {
         match self.class {
             ChannelClass::Direct => (1..=self.members.ever() as u32).map(MemberNo).collect(),
-            ChannelClass::Group | ChannelClass::Open => first.attributes.as_ref().mentions(),
+            ChannelClass::Group | ChannelClass::Open => named_in(first),
         }
     }
+}
+
+/// The members whom a message mentions, unless they were only online (SPEC W-ATT-8).
+fn named_in(message: &Event) -> Vec<MemberNo> {
+    let attributes = message.attributes.as_ref();
+    if attributes.is_here() { Vec::new() } else { attributes.mentions() }
 }

@@ -19,7 +19,7 @@ pub(crate) const RETENTION_VERSION: u8 = 2;
 /// and a sanction against a program searches more ids for its owner. A cluster can also have more than 15 nodes.
 pub const HISTORY_VERSION: u8 = 3;
 
-/// The version from which old history can be in the object store.
+/// The version from which old history can be in the object store. It also has imports, archived and opened groups, and `here`.
 pub const FROZEN_VERSION: u8 = 4;
 
 /// Versions of the replicated machines that a node supports.

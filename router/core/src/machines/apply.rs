@@ -12,7 +12,7 @@ use throng_wire::ids::{ChannelId, Seq, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::limits::ATTRIBUTES_MAX;
 use throng_wire::peer::{InboxRow, Shared};
 use throng_wire::push::PushKey;
-use throng_wire::{ChannelSettings, Setting};
+use throng_wire::{AttributesRef, ChannelSettings, Setting};
 
 use super::blobs::{Affected, named};
 use super::erasure::refusal_of;
@@ -674,6 +674,14 @@ impl<S: StateRead> Machines<S> {
             channel.dests().for_each(|dest| outbox.mark_size(dest, channel.id, channel.head));
         } else if to_all {
             channel.dests().for_each(|dest| outbox.mark_all(dest, channel.id, before.next()));
+        }
+        let opens = |stored: &StoredEvent| {
+            stored.event.kind == EventKind::SETTINGS
+                && AttributesRef::decode(&stored.event.body)
+                    .is_ok_and(|it| ChannelSettings::read(it).is_opened)
+        };
+        if channel.is_opened() && (has_crossed || channel.recent_after(before).any(opens)) {
+            channel.announce_class(disk, outbox)?;
         }
         if channel.is_large {
             effects.moved_large(shard, &channel.id);

@@ -233,7 +233,8 @@ fn row(
         record.left.map_or((channel.head, channel.messages), |left| (left.seq, left.messages));
     // A row that the inbox has evicted must not return as an accepted chat.
     let names_join = personal.is_some_and(|personal| personal.joined.is_some())
-        || channel.admission_of(record) != Admission::Complete;
+        || channel.admission_of(record) != Admission::Complete
+        || (channel.is_large && channel.is_opened());
     Ok(InboxRow {
         tenant: channel.tenant,
         user: record.user,

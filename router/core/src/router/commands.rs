@@ -32,6 +32,11 @@ use crate::limits::{BUSY_RETRY_MS, UNAVAILABLE_RETRY_MS, UNHURRIED_MARKS_MAX};
 use crate::machines::Effects;
 use crate::user::possible_mark;
 
+/// Whether these changes have a setting that the machines before [`FROZEN_VERSION`] refuse.
+fn has_later_settings(changes: AttributesRef<'_>) -> bool {
+    changes.iter().any(|(id, _)| id >= Setting::ARCHIVED)
+}
+
 impl<S: StateRead> Router<S> {
     /// Handles a gateway's request.
     pub(super) fn request(&mut self, link: Link, request: Request) {
@@ -98,7 +103,10 @@ impl<S: StateRead> Router<S> {
                 let content = (kind, attributes.as_ref(), &body[..]);
                 // Until every node has this version, edits, reactions and replies are applied as in the earlier ones.
                 let is_about_message = kind != EventKind::MESSAGE || attributes.as_ref().thread().is_some();
-                let version = (is_about_message && self.allows(HISTORY_VERSION)).then_some(HISTORY_VERSION);
+                let version = match attributes.as_ref().is_here() {
+                    true => Some(FROZEN_VERSION),
+                    false => (is_about_message && self.allows(HISTORY_VERSION)).then_some(HISTORY_VERSION),
+                };
                 self.command(
                     shard,
                     link,
@@ -132,18 +140,28 @@ impl<S: StateRead> Router<S> {
             }
             _ => match self.command_for(shard, request) {
                 Some((key, command)) => {
-                    // Until every node has this version, sanctions search fewer ids for the owner of a program.
-                    let is_sanction = matches!(&command, Command::Moderate(it) if it.user.is_program());
-                    let is_newer = is_sanction && self.allows(HISTORY_VERSION);
+                    let version = self.version_for(&command);
                     self.command(shard, link, id, key, None, |entry| {
                         entry.push(&command);
-                        if is_newer {
-                            entry.require(HISTORY_VERSION);
+                        if let Some(version) = version {
+                            entry.require(version);
                         }
                     })
                 }
                 None => self.outputs.refuse(&link, id, Cause::UnknownRequest, 0),
             },
+        }
+    }
+
+    /// The machine version that a command needs because of its content.
+    fn version_for(&self, command: &Command) -> Option<u8> {
+        match command {
+            // Until every node has this version, sanctions search fewer ids for the owner of a program.
+            Command::Moderate(it) if it.user.is_program() && self.allows(HISTORY_VERSION) => {
+                Some(HISTORY_VERSION)
+            }
+            Command::Configure(it) if has_later_settings(it.changes.as_ref()) => Some(FROZEN_VERSION),
+            _ => None,
         }
     }
 
@@ -300,6 +318,9 @@ impl<S: StateRead> Router<S> {
                 Some(Cause::NilId)
             }
             Op::Join(join) if join.user == UserId::NIL => Some(Cause::NilId),
+            Op::Configure(it) if has_later_settings(it.changes.as_ref()) && !self.allows(FROZEN_VERSION) => {
+                Some(Cause::UnknownRequest)
+            }
             Op::Configure(configure) => Setting::read_all(configure.changes.as_ref()).err(),
             Op::Push(frame::Push { subscription: Some(new), .. })
                 if !(1..=PUSH_ADDRESS_MAX).contains(&new.address().len()) =>
@@ -320,7 +341,7 @@ impl<S: StateRead> Router<S> {
         if body.len() > self.config.body_max {
             return Some(Cause::BodyTooLarge);
         }
-        if !knows_content(kind, attributes) {
+        if !knows_content(kind, attributes) || (attributes.is_here() && !self.allows(FROZEN_VERSION)) {
             return Some(Cause::Kind); // SPEC W-ATT-2
         }
         if attributes.as_bytes().len() > ATTRIBUTES_MAX {

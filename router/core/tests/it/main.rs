@@ -34,6 +34,7 @@ mod membership;
 mod mentions;
 mod model;
 mod node;
+mod opening;
 mod outbox;
 mod prices;
 mod programs;

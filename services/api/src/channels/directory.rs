@@ -31,17 +31,22 @@ pub(crate) struct Group {
     avatar: String,
     /// How many members it has.
     members: u64,
+    /// True if it takes no more messages. Otherwise it is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    archived: Option<bool>,
 }
 
 impl Group {
     pub(super) fn new(channel: ChannelId, summary: &Summary) -> Self {
-        let ChannelSettings { name, topic, avatar, .. } = ChannelSettings::read(summary.settings.as_ref());
+        let ChannelSettings { name, topic, avatar, rules, .. } =
+            ChannelSettings::read(summary.settings.as_ref());
         Self {
             id: channel.to_string(),
             name: name.into(),
             topic: topic.into(),
             avatar: avatar.into(),
             members: summary.members,
+            archived: rules.is_archived.then_some(true),
         }
     }
 }
@@ -62,7 +67,7 @@ pub(crate) struct Groups {
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct Wanted {
-    /// Parts of the name, in any order. Without it, you get the largest groups.
+    /// Parts of the name, in any order. Without it, you get the largest groups that are not archived.
     #[serde(default)]
     q: String,
     /// The `next` of the previous page, with the same `q`.
@@ -102,7 +107,7 @@ pub(crate) async fn find_groups(
     let complete = (!is_complete || read.iter().any(Result::is_err)).then_some(false);
     let mut groups: Vec<_> = read.into_iter().flatten().flatten().collect();
     let rank = |name: &str| query.as_ref().map_or(Some(Rank::default()), |query| query.rank(name));
-    groups.retain(|group| rank(&group.name).is_some());
+    groups.retain(|group| rank(&group.name).is_some() && (query.is_some() || group.archived.is_none()));
     groups.sort_by_cached_key(|group| (rank(&group.name), Reverse(group.members)));
     Ok(Json(Groups { groups, next, complete }))
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde::Serialize;
-use throng_wire::attributes::{CALL, FILES, MENTIONS, REPLY_TO, SILENT, SYSTEM, TARGET, THREAD};
+use throng_wire::attributes::{CALL, FILES, HERE, MENTIONS, REPLY_TO, SILENT, SYSTEM, TARGET, THREAD};
 use throng_wire::event::{Membership, Restriction, Standing};
 use throng_wire::frame::{CallStatus, CallUpdate};
 use throng_wire::{ChannelId, ContentState, EventChange, EventKind, MessageId, Reaction, varint};
@@ -76,6 +76,9 @@ pub(crate) struct Event {
     /// The members that a message mentions, by their numbers. 0 stands for everyone.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     mentions: Vec<u32>,
+    /// True if `mentions` has the members who were online. Otherwise it is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    here: Option<bool>,
     /// The files of a message. Lists of channels leave them out.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     files: Vec<File>,
@@ -188,7 +191,7 @@ impl Event {
         let attributes = event.attributes.as_ref();
         let number = |id| attributes.get(id).and_then(|mut value| varint::decode(&mut value).ok());
         let others = attributes.iter().filter(|(id, _)| {
-            ![TARGET, THREAD, REPLY_TO, MENTIONS, FILES, SILENT, CALL, SYSTEM].contains(id)
+            ![TARGET, THREAD, REPLY_TO, MENTIONS, FILES, SILENT, CALL, SYSTEM, HERE].contains(id)
         });
         Self {
             id: MessageId { ts: event.ts, seq: event.seq, channel }.to_string(),
@@ -210,6 +213,7 @@ impl Event {
             also_in_chat: (attributes.thread().is_some() && event.counts_as_message()).then_some(true),
             mentions: attributes.mentions().iter().map(|member| member.0).collect(),
             files: attributes.files().into_iter().map(File::from).collect(),
+            here: attributes.is_here().then_some(true),
             silent: attributes.get(SILENT).map(|_| true),
             system: attributes.get(SYSTEM).map(|_| true),
             call: attributes

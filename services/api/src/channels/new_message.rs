@@ -36,8 +36,11 @@ pub(crate) struct NewMessage {
     also_in_chat: bool,
     /// Up to 50 members that the message mentions, by their numbers in the channel. 0 mentions everyone.
     #[serde(default)]
-    #[schema(max_items = 50)]
+    #[schema(max_items = 200)]
     mentions: Vec<u32>,
+    /// Whether `mentions` has the members who are online. Then it may have 200, and you need the right to mention everyone.
+    #[serde(default)]
+    here: bool,
     /// Up to 10 files that you have uploaded to this channel and not sent yet.
     #[serde(default)]
     #[schema(max_items = 10)]
@@ -106,6 +109,9 @@ impl NewMessage {
         }
         if let Some(answered) = self.reply_to {
             all = all.with_reply_to(event(answered))?;
+        }
+        if self.here {
+            all = all.with_here()?;
         }
         if !self.mentions.is_empty() {
             all = all.with_mentions(&self.mentions.iter().copied().map(MemberNo).collect::<Vec<_>>())?;

@@ -3,7 +3,7 @@
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use throng_database::{Backlog, ChannelData};
-use throng_wire::{ChannelId, ChannelSettings, Code, Reach, Rules, Setting, frame};
+use throng_wire::{ChannelId, ChannelSettings, Code, Reach, Rules, Seq, Setting, frame};
 use utoipa::ToSchema;
 
 use super::{Channel, Class, RoleName};
@@ -53,6 +53,16 @@ pub(crate) struct Settings {
     /// Whether an open channel is in the directory.
     #[serde(skip_serializing_if = "Option::is_none")]
     listed: Option<bool>,
+    /// Whether the channel takes no more messages. Missing in the details of a channel that is not archived.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    archived: Option<bool>,
+    /// True makes a group an open channel, for good. Without `history_from`, people who join cannot read its earlier events.
+    /// The details of a channel have `class` instead.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    open: Option<bool>,
+    /// People who join cannot read the events before this one. Missing in the details of a channel if it is 0.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    history_from: Option<u64>,
 }
 
 /// The lowest role that has a right. Readers have none.
@@ -90,12 +100,28 @@ impl Settings {
             Setting::HideHistory(is_hidden) => self.hide_history = Some(is_hidden),
             Setting::Listed(is_listed) => self.listed = Some(is_listed),
             Setting::InvitationsFrom(_) => {}
+            Setting::Archived(is_archived) => self.archived = Some(is_archived),
+            Setting::Open(is_open) => self.open = Some(is_open),
+            Setting::HistoryFrom(seq) => self.history_from = Some(seq.0),
         }
     }
 
     fn into_changes(self) -> Vec<Setting> {
-        let Self { name, topic, avatar, post, add, mention_all, rename, slow_mode_s, hide_history, listed } =
-            self;
+        let Self {
+            name,
+            topic,
+            avatar,
+            post,
+            add,
+            mention_all,
+            rename,
+            slow_mode_s,
+            hide_history,
+            listed,
+            archived,
+            open,
+            history_from,
+        } = self;
         let changes = [
             name.map(|name| Setting::Name(name.into())),
             topic.map(|topic| Setting::Topic(topic.into())),
@@ -107,6 +133,9 @@ impl Settings {
             slow_mode_s.map(Setting::SlowMode),
             hide_history.map(Setting::HideHistory),
             listed.map(Setting::Listed),
+            archived.map(Setting::Archived),
+            open.map(Setting::Open),
+            history_from.map(|seq| Setting::HistoryFrom(Seq(seq))),
         ];
         changes.into_iter().flatten().collect()
     }
@@ -114,8 +143,8 @@ impl Settings {
 
 impl From<ChannelSettings> for Settings {
     fn from(settings: ChannelSettings) -> Self {
-        let ChannelSettings { name, topic, avatar, rules, is_listed, .. } = settings;
-        let Rules { post, add, mention_all, rename, slow_mode_s, hides_history } = rules;
+        let ChannelSettings { name, topic, avatar, rules, is_listed, history_from, .. } = settings;
+        let Rules { post, add, mention_all, rename, slow_mode_s, hides_history, is_archived } = rules;
         Self {
             name: Some(name.into()),
             topic: Some(topic.into()),
@@ -127,6 +156,9 @@ impl From<ChannelSettings> for Settings {
             slow_mode_s: Some(slow_mode_s),
             hide_history: Some(hides_history),
             listed: Some(is_listed),
+            archived: is_archived.then_some(true),
+            open: None,
+            history_from: Some(history_from.0).filter(|seq| *seq > 0),
         }
     }
 }
@@ -180,13 +212,14 @@ pub(crate) async fn describe(caller: &Caller, channel: ChannelId) -> Result<Deta
 
 /// Change the settings of a channel
 ///
-/// Admins and owners may change everything. The setting `rename` decides who may change name, topic and avatar.
+/// Only owners may change `open` and `history_from`, and admins all others. The setting `rename` decides who may change name,
+/// topic and avatar.
 #[utoipa::path(patch, path = "/v1/channels/{channel}", tag = "channels", responses(
     (status = 200, description = "The settings are as requested.", body = Channel),
     (status = 400, description = "The request is malformed.", body = Problem),
     (status = 403, description = "You may not change these settings.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
-    (status = 422, description = "A text is not allowed, or the channel is direct.", body = Problem),
+    (status = 422, description = "A text is not allowed, or the channel cannot have this setting.", body = Problem),
 ), request_body = Settings)]
 pub(crate) async fn change_channel(
     caller: Caller,

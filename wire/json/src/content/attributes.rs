@@ -1,7 +1,7 @@
 //! The attributes that the protocol defines, as fields of their event.
 
 use bytes::Bytes;
-use throng_wire::attributes::{CALL, FILES, File, MENTIONS, REPLY_TO, SILENT, SYSTEM, TARGET, THREAD};
+use throng_wire::attributes::{CALL, FILES, File, HERE, MENTIONS, REPLY_TO, SILENT, SYSTEM, TARGET, THREAD};
 use throng_wire::{Attributes, AttributesRef, MemberNo};
 
 use super::write_numbered;
@@ -32,6 +32,7 @@ fn write_named(all: AttributesRef<'_>, id: u16, value: &[u8], out: &mut Writer) 
         (CALL, [0]) => out.put("call", &"voice"),
         (CALL, [1]) => out.put("call", &"video"),
         (SYSTEM, []) => out.put("system", &true),
+        (HERE, []) => out.put("here", &true),
         _ => return None,
     };
     Some(())
@@ -55,6 +56,9 @@ pub(super) fn read(from: &mut Reader<'_>) -> Result<Attributes, Error> {
     };
     if let Some(event) = from.get("reply_to")? {
         all = all.with_reply_to(event)?;
+    }
+    if from.or("here", false)? {
+        all = all.with_here()?;
     }
     all = all.with_mentions(&from.get::<Vec<MemberNo>>("mentions")?)?;
     if let files @ [_, ..] = &from.get::<Vec<File>>("files")?[..] {

@@ -51,4 +51,5 @@ macro_rules! names {
 names! {
     Name "name" Topic "topic" Avatar "avatar" Post "post" Add "add" MentionAll "mention_all" Rename "rename"
     SlowMode "slow_mode_s" HideHistory "hide_history" Listed "listed" InvitationsFrom "invitations_from"
+    Archived "archived" Open "open" HistoryFrom "history_from"
 }

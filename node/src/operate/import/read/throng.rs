@@ -65,6 +65,7 @@ fn chat(channel: &Value, place: Place) -> Result<Chat> {
             .unwrap_or(0)
             .min(throng_wire::limits::SLOW_MODE_S_MAX.into()) as u32,
         hides_history: settings["hide_history"] == true,
+        is_archived: false,
     };
     Ok(chat)
 }

@@ -29,6 +29,7 @@ fn the_table_is_complete() {
         (Rename, ["ao", "ao"]),
         (Pin, ["ao", "ao"]),
         (ChangeRules, ["ao", "ao"]),
+        (Open, ["o", "o"]),
         (Restrict(Reader), ["ao", "ao"]),
         (Restrict(Member), ["ao", "ao"]),
         (Restrict(Admin), ["o", "o"]),

@@ -39,6 +39,9 @@ pub(crate) struct Item {
     /// The picture of a group or open channel, if it has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     avatar: Option<String>,
+    /// True if the channel takes no more messages. Otherwise it is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    archived_for_all: Option<bool>,
     /// The newest event. Its text may be cut. It is missing if retention has deleted it, or if the channel's shard does
     /// not answer.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -186,13 +189,15 @@ async fn load(caller: &Caller, entry: &SyncEntry, view: View, events: Option<u16
         let (sender, preview) = tokio::join!(sender_id(caller, &last), preview(caller, &last));
         (Some(last), sender, preview)
     };
-    let ((last, sender, preview), (name, avatar), history) =
+    let ((last, sender, preview), settings, history) =
         tokio::join!(last, settings_of(caller, entry), history);
     let (preview, author) = preview.unzip();
+    let given = |text: Box<str>| Some(String::from(text)).filter(|text| !text.is_empty());
     let item = Item {
         row: Row::from(entry),
-        name,
-        avatar,
+        name: given(settings.name),
+        avatar: given(settings.avatar),
+        archived_for_all: settings.rules.is_archived.then_some(true),
         newest: None,
         sender: sender.map(|user| user.to_string()),
         preview,
@@ -226,17 +231,16 @@ fn events_of(tail: &Tail) -> Vec<Event> {
     messages::all(channel, events, changes)
 }
 
-/// Asks for the name and the picture of a channel. Direct channels have those of the other user.
-async fn settings_of(caller: &Caller, entry: &SyncEntry) -> (Option<String>, Option<String>) {
+/// Asks for the settings of a channel. Direct channels have the name and the picture of the other user.
+async fn settings_of(caller: &Caller, entry: &SyncEntry) -> ChannelSettings {
     if entry.class == ChannelClass::Direct || entry.has_left {
-        return (None, None);
+        return ChannelSettings::default();
     }
-    let Ok(settings) = caller.ask(frame::Describe { channel: entry.channel }).await else {
-        return (None, None);
-    };
-    let ChannelSettings { name, avatar, .. } = settings.values();
-    let given = |text: Box<str>| Some(String::from(text)).filter(|text| !text.is_empty());
-    (given(name), given(avatar))
+    caller
+        .ask(frame::Describe { channel: entry.channel })
+        .await
+        .map(|found| found.values())
+        .unwrap_or_default()
 }
 
 /// Returns the profiles of the users of these chats. The list is useful without names, so it does not need the database.
