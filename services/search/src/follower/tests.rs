@@ -89,8 +89,13 @@ impl Shard {
         self.index.sort();
     }
 
+    /// Like the indexer, it reads the feed only if the batches have left something out.
     fn catch_up(&mut self) {
-        (0..10).for_each(|_| self.step());
+        for _ in 0..10 {
+            if self.follower.has_more() || !self.follower.confirm(self.applied, Instant::now()) {
+                self.step();
+            }
+        }
         assert!(self.follower.confirm(self.applied, Instant::now()));
     }
 
@@ -276,9 +281,7 @@ fn batches_sweeps_and_restarts_in_any_order_give_the_same_index_as_a_scan() {
                 _ => shard.take_batches(&shard.state.clone()),
             }
         }
-        if !shard.follower.confirm(shard.applied, Instant::now()) {
-            shard.catch_up();
-        }
+        shard.catch_up();
         let followed = std::mem::take(&mut shard.index);
         shard.follower = Follower::new(Epoch(1), Position::default(), Instant::now());
         shard.catch_up();
