@@ -1,6 +1,7 @@
 //! `./x bench import`: imports generated exports of Slack into a node with default settings, while another person keeps sending.
 
 use std::path::Path;
+use std::process::Command;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
@@ -8,7 +9,7 @@ use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 use throng_rig::file::{self, Folder};
 use throng_rig::options::Options;
-use throng_rig::process::Process;
+use throng_rig::process::{self, Process};
 use throng_rig::programs::{THRONG, is_release};
 use throng_rig::server::Server;
 use throng_rig::table::{grouped, markdown};
@@ -63,6 +64,8 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
 fn measure(throng: &Path, messages: u64) -> Result<Measured> {
     let export = Folder::new()?;
     generate(&export, messages)?;
+    // The kernel would otherwise write these files during the measurement, and delay the node's syncs.
+    process::run(&mut Command::new("sync"))?;
     let server = Server::start(throng, &[])?;
     http::settle(server.ready.ops)?;
     let mut client = http::Client::new(server.websocket());
