@@ -8,31 +8,47 @@ use anyhow::Result;
 use throng_rig::process::{Line, counted, run as run_to_end, succeeds};
 use throng_rig::programs::{LOADGEN, THRONG};
 use throng_rig::tally::Tally;
-use throng_rig::{conda, file, npm};
+use throng_rig::{conda, file, npm, seed};
 
 const APP: &str = "clients/chat";
 const PACKAGES: [&str; 3] = [APP, "node/page", npm::SDK];
 /// The WebDriver server of Firefox, which Debian does not have.
 const GECKODRIVER: &str = "geckodriver=0.37.1";
 
+/// The parts into which CI divides the app's tests in Chromium.
+const PARTS: u64 = 3;
+
 /// `./x web`.
 pub(crate) fn run() -> Result<Tally> {
     let mut sum = packages()?;
-    sum += test_app("calls", &[])?;
+    sum += test_app(&["e2e"], &[])?;
+    sum += test_app(&["calls"], &[])?;
+    sum += browsers()?;
+    Ok(sum)
+}
+
+/// Does the same with one part of the app's tests in Chromium, which the seed chooses. The last part has the calls.
+pub(crate) fn for_ci() -> Result<Tally> {
+    let part = 1 + seed::get()? % PARTS;
+    let mut sum = packages()?;
+    sum += test_app(&["e2e", "--", &format!("--test-shard={part}/{PARTS}")], &[])?;
+    if part == PARTS {
+        sum += test_app(&["calls"], &[])?;
+    }
     sum += browsers()?;
     Ok(sum)
 }
 
 /// Runs the journeys of the chat app in Firefox and WebKit. CI takes one in each.
-pub(crate) fn browsers() -> Result<Tally> {
-    test_app("browsers", &[("GECKODRIVER_BIN", geckodriver()?.as_str())])
+fn browsers() -> Result<Tally> {
+    test_app(&["browsers"], &[("GECKODRIVER_BIN", geckodriver()?.as_str())])
 }
 
 fn geckodriver() -> Result<String> {
     Ok(conda::programs(&[GECKODRIVER])?.join("geckodriver").display().to_string())
 }
 
-/// Checks every package, apart from the app's calls and its other browsers.
+/// Checks every package, apart from the app's tests in browsers.
 fn packages() -> Result<Tally> {
     let programs = [("THRONG_BIN", THRONG.build()?), ("THRONG_LOADGEN_BIN", LOADGEN.build()?)];
     npm::build_sdk()?;
@@ -41,12 +57,7 @@ fn packages() -> Result<Tally> {
     for package in PACKAGES.map(PathBuf::from) {
         println!("--- {}", package.display());
         npm::install(&package)?;
-        // Tests in a browser, which only some packages have apart from the others.
-        let scripts = if has_script(&package, "e2e")? { &["test", "e2e"][..] } else { &["test"] };
-        for script in scripts {
-            sum +=
-                counted(npm::command(&package).args(["run", script]).envs(programs.clone()), read_node_line)?;
-        }
+        sum += counted(npm::command(&package).arg("test").envs(programs.clone()), read_node_line)?;
         run_to_end(npm::command(&package).args(["run", "--if-present", "size"]))?;
     }
     sum += same_build(Path::new(APP))?;
@@ -85,19 +96,19 @@ pub(crate) fn repeat(files: &[PathBuf], times: usize) -> Result<Tally> {
 /// Runs the browser tests of the chat app behind a proxy that refuses WebSockets.
 pub(crate) fn over_polls() -> Result<Tally> {
     let polls = [("THRONG_TRANSPORT", "poll")];
-    let mut sum = test_app("e2e", &polls)?;
-    sum += test_app("calls", &polls)?;
+    let mut sum = test_app(&["e2e"], &polls)?;
+    sum += test_app(&["calls"], &polls)?;
     Ok(sum)
 }
 
 /// Runs a script of the chat app against real nodes, with additional environment variables.
-fn test_app(script: &str, variables: &[(&str, &str)]) -> Result<Tally> {
+fn test_app(script: &[&str], variables: &[(&str, &str)]) -> Result<Tally> {
     let program = THRONG.build()?;
     npm::build_sdk()?;
     let package = Path::new(APP);
     npm::install(package)?;
     let mut command = npm::command(package);
-    command.args(["run", script]).env("THRONG_BIN", program).envs(variables.iter().copied());
+    command.arg("run").args(script).env("THRONG_BIN", program).envs(variables.iter().copied());
     Ok(counted(&mut command, read_node_line)?.or_failed(true))
 }
 
@@ -142,12 +153,6 @@ fn same_build(package: &Path) -> Result<Tally> {
         println!("{}: not what the sources build; commit the new build", name.display());
     }
     Ok(Tally::one(changed.is_empty()))
-}
-
-fn has_script(package: &Path, name: &str) -> Result<bool> {
-    let path = package.join("package.json");
-    let text = file::read(&path)?;
-    Ok(text.contains(&format!("\"{name}\": ")))
 }
 
 /// All files below a folder, with their contents.

@@ -51,7 +51,7 @@ const STEPS: &[Step] = &[
     step("package", Wait, &["build"], package::ci),
     step("phones", Wait, &["build"], || phones::run(&[])),
     step("load", Wait, &["build"], load::run),
-    step("web", WaitWide, &["build"], web::run),
+    step("web", WaitWide, &["build"], web::for_ci),
     step("tests", Wait, &["build-tests", "clippy"], checks::all_tests),
     step("http", Wait, &["build-tests", "clippy"], || openapi::run(&["--one-in", "5"].map(str::to_owned))),
     step("ignored", Wait, &["build-tests", "clippy"], checks::ignored_tests),
