@@ -120,7 +120,10 @@ fn run(command: Command, chat_app: StaticFiles) -> Result<(), Failure> {
         Command::ConfirmClock(args) => clock::confirm(&args),
         Command::Doctor(args) => doctor::run(&args),
         Command::Manuals { dir } => manuals::run(&dir),
-        Command::ConvertPhoto => throng_photo::run().map_err(|error| Failure::Runtime(error.to_string())),
+        Command::ConvertPhoto { small } => {
+            let converted = if small { throng_photo::run_small() } else { throng_photo::run() };
+            converted.map_err(|error| Failure::Runtime(error.to_string()))
+        }
         Command::Demo => demo::run(),
         Command::Config { command } => config::run(command, serve::roles::check::run),
         Command::Metrics => {

@@ -166,7 +166,11 @@ pub(crate) enum Command {
     Metrics,
     /// Convert a photo from standard input. A node runs this for each upload.
     #[command(hide = true)]
-    ConvertPhoto,
+    ConvertPhoto {
+        /// Write only a small thumbnail, for the preview of a link.
+        #[arg(long)]
+        small: bool,
+    },
     /// Write man pages and shell completions to a directory, for packages.
     #[command(hide = true)]
     Manuals { dir: PathBuf },

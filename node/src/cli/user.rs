@@ -155,6 +155,20 @@ pub(crate) enum AdminCommand {
         #[command(flatten)]
         node: ClusterOpsArgs,
     },
+    /// Show or choose whether the server fetches previews of the links in messages.
+    LinkPreviews {
+        #[arg(value_parser = ["on", "off"])]
+        state: Option<String>,
+        #[command(flatten)]
+        node: ClusterOpsArgs,
+    },
+    /// Show or set the address of a service for meetings, such as Jitsi. The app sends links to rooms there.
+    MeetingUrl {
+        /// An address such as `https://meet.example.org`, or `none` to remove it.
+        url: Option<String>,
+        #[command(flatten)]
+        node: ClusterOpsArgs,
+    },
     /// List the open reports, or close one.
     Reports {
         /// Close the one with this id.

@@ -54,6 +54,12 @@ const TABLE: &str = r#"200 200 GET people
 403 401 PUT sign-up {"sign_up": "open"}
 403 401 PUT sign-up {"sign_up": "invitation"}
 403 204 PUT sign-up {"sign_up": "open", PROOF}
+403 200 GET features
+403 401 PATCH features {"link_previews": true}
+403 401 PATCH features {"meeting_url": "https://meet.example.org"}
+403 422 PATCH features {"meeting_url": "http://meet.example.org", PROOF}
+403 200 PATCH features {"link_previews": true, "meeting_url": "https://meet.example.org", PROOF}
+403 200 PATCH features {"link_previews": false, "meeting_url": ""}
 403 200 GET grants
 403 401 PUT grants {"to": "tides", "factor": 2}
 403 403 PUT grants {"to": "sub:ann", "tenant": 7, "factor": 2, PROOF}

@@ -1,10 +1,12 @@
 //! Admins, invitations, reports, retention, and a person's data. OpenID Connect is tested in the app's browser tests.
 
 pub(crate) mod erasure;
+mod features;
 mod finding;
 mod leavers;
 mod matrix;
 mod notices;
+mod previews;
 mod restore;
 mod scim;
 mod team;
@@ -68,6 +70,7 @@ fn people_are_managed_on_postgresql() {
         erasure::erasure_by_a_backend,
         retention,
         finding::namesakes,
+        features::meetings,
         leavers::handover,
         scim::entra,
         scim::okta,

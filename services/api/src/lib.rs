@@ -18,6 +18,7 @@
 //! | `accounts/` | sign-up, logins, devices, OpenID Connect, secret links |
 //! | `polls/`, `media/` | requests that wait for news; the files of messages |
 //! | `channels/` | channels, members, messages, search, the first screen |
+//! | `previews/` | the previews of links in messages |
 //! | `mail/` | addresses, requests for a reset, summaries, and the delivery of the queue |
 //! | `integrations/` | bots, backends and webhooks |
 //! | `personal/` | the export and the erasure of a person's data |
@@ -25,7 +26,7 @@
 //! | `scim/` | the accounts that a company's directory creates, changes and disables |
 //! | `server/` | threads, routes, background tasks, the chat app's files, and the page to try the endpoints |
 //!
-//! The service keeps no state outside the database (`throng-database`), except rate limits and the sessions of polls.
+//! The service keeps no state outside the database (`throng-database`), except rate limits, previews and the sessions of polls.
 //! The rules for names, passwords and refresh tokens are in `throng-api-core`. The process that runs the service issues and
 //! verifies access tokens, and passes operations on channels to the shards ([`Host`]).
 
@@ -42,6 +43,7 @@ mod media;
 mod people;
 mod personal;
 mod polls;
+mod previews;
 mod problem;
 mod random;
 mod scim;

@@ -1,5 +1,6 @@
 //! Limits of the HTTP service and how they were derived.
 
+use core::num::NonZeroUsize;
 use core::ops::RangeInclusive;
 use core::time::Duration;
 
@@ -149,8 +150,8 @@ pub const QUEUE_SHARDS_IN_FLIGHT: usize = DATABASE_CONNECTIONS / 2;
 pub const QUEUE_CHANNELS_IN_FLIGHT: usize = 64;
 
 /// Blocking threads next to the first thread of the service. A lookup whose name server is silent keeps one for 30 s, five
-/// times as long as its place in a lane of deliveries, and must leave some to the hashes of passwords.
-pub const BLOCKING_THREADS_MAX: usize = 5 * 4 * DELIVERIES_PER_LANE + 512;
+/// times as long as the place of its delivery or preview, and must leave some to the hashes of passwords.
+pub const BLOCKING_THREADS_MAX: usize = 5 * (4 * DELIVERIES_PER_LANE + LINK_FETCHES_MAX) + 512;
 
 /// Size of the events in one request to a receiver, unless a single one is larger. Express accepts 100 kB by default.
 pub const DELIVERY_BYTES: usize = 64 * 1024;
@@ -634,6 +635,44 @@ pub const HANDOVER_MEMBER_PAGES_MAX: usize = 10;
 /// Members of such a group who are suggested as its next owner.
 pub const HANDOVER_CANDIDATES_MAX: usize = 5;
 
+/// Links whose previews a process keeps. With a picture in base64, each takes up to 50 KB.
+pub const LINK_PREVIEWS_KEPT: NonZeroUsize = NonZeroUsize::new(1_000).expect("not 0");
+
+/// How long it keeps a preview.
+pub const LINK_PREVIEW_LIFE: Duration = Duration::from_hours(6);
+
+/// How long it remembers that a link has none.
+pub const LINK_FAILURE_LIFE: Duration = Duration::from_mins(10);
+
+/// Links that a process fetches at the same time. Their pictures take up to 128 MiB. Further readers get RATE_LIMITED.
+pub const LINK_FETCHES_MAX: usize = 32;
+
+/// The part of them that one person can cause.
+pub const LINK_FETCHES_PER_PERSON: usize = 6;
+
+/// Fetches that one person causes. The burst lets them scroll through a chat that is full of links.
+pub const LINK_FETCHES: Rate = Rate { every: Duration::from_secs(3), burst: 60 };
+
+/// Requests to one host, whoever causes them.
+pub const LINK_SITE_REQUESTS: Rate = Rate::per_second(2, 150);
+
+/// Redirects on the way to a page, or to its picture.
+pub const LINK_REDIRECTS_MAX: usize = 4;
+
+/// The beginning of a page that is read. Some pages have hundreds of kilobytes of scripts before their title.
+pub const LINK_PAGE_BYTES_MAX: usize = 1 << 20;
+
+/// Size of its picture. A page with a larger one gets a preview without it.
+pub const LINK_PICTURE_BYTES_MAX: usize = 4 << 20;
+
+/// Time for a page, with its redirects.
+pub const LINK_PAGE_TIME_MAX: Duration = Duration::from_secs(6);
+
+/// Time for its picture, with the conversion.
+pub const LINK_PICTURE_TIME_MAX: Duration = Duration::from_secs(4);
+
+const _: () =
+    assert!(LINK_PAGE_TIME_MAX.as_secs() + LINK_PICTURE_TIME_MAX.as_secs() < REQUEST_TIME_MAX.as_secs());
 const _: () = assert!(OPERATION_TIME_MAX.as_secs() < REQUEST_TIME_MAX.as_secs());
 const _: () = assert!(IDLE_MAX.as_secs() < CONNECTION_TIME_MAX.as_secs());
 

@@ -115,6 +115,7 @@ fn migrator() -> Migrator {
         ("mail", include_str!("../migrations/12-mail.sql")),
         ("provisioning", include_str!("../migrations/13-provisioning.sql")),
         ("imports", include_str!("../migrations/14-imports.sql")),
+        ("features", include_str!("../migrations/15-features.sql")),
     ];
     let steps = (1..).zip(steps).map(|(number, (name, sql))| {
         Migration::new(number, name.into(), MigrationType::Simple, sql.into_sql_str(), false)

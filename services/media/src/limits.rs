@@ -18,6 +18,9 @@ pub const PHOTO_LOGGED_TIME: Duration = Duration::from_secs(2);
 /// Size of a thumbnail, in bytes: 840 × 560 pixels of noise with transparency take 1.9 MB.
 pub const THUMBNAIL_BYTES_MAX: u32 = 2 << 20;
 
+/// Size of the picture in the preview of a link, in bytes. The child process makes none that is larger.
+pub const SMALL_PICTURE_BYTES_MAX: usize = 32 * 1024;
+
 /// Size of a ThumbHash, in bytes. It has at most 25.
 pub const PLACEHOLDER_BYTES_MAX: u32 = 32;
 

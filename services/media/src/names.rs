@@ -7,7 +7,7 @@ use crate::limits::NAME_BYTES_MAX;
 pub(crate) const UNKNOWN_TYPE: &str = "application/octet-stream";
 
 /// The formats of photos. Every further decoder would be a further target.
-const PHOTO_TYPES: [&str; 4] = ["image/jpeg", "image/png", "image/gif", "image/webp"];
+pub(crate) const PHOTO_TYPES: [&str; 4] = ["image/jpeg", "image/png", "image/gif", "image/webp"];
 
 /// The other formats of cameras. Their pixels are not decoded, but they lose their position too.
 const CAMERA_TYPES: [&str; 5] = ["image/heif", "image/avif", "image/tiff", "image/x-canon-cr2", "image/jxl"];

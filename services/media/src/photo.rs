@@ -52,11 +52,15 @@ impl Media {
         finish_slowly(self.attempt(blob, photo(), file)).await
     }
 
-    async fn attempt(&self, blob: Blob, mut photo: Chunks, file: &mut File) -> Result<(), Error> {
+    pub(crate) fn converter(&self) -> Command {
         let mut command = Command::new(&self.photo_command.0);
         command.arg(self.photo_command.1).env_clear().kill_on_drop(true);
-        let mut child =
-            command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
+        command.stdin(Stdio::piped()).stdout(Stdio::piped());
+        command
+    }
+
+    async fn attempt(&self, blob: Blob, mut photo: Chunks, file: &mut File) -> Result<(), Error> {
+        let mut child = self.converter().stderr(Stdio::piped()).spawn()?;
         let (mut input, mut output) = child.stdin.take().zip(child.stdout.take()).expect("they are piped");
         // A child that ends early is noticed by its short output.
         while let Some(chunk) = photo.try_next().await?

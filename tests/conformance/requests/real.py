@@ -52,6 +52,8 @@ OWN = {
     "add_default_group": {"channel": lambda s: s.admins_channel},
     "append_to_upload": {"Upload-Offset": lambda s: "0", "body": lambda s: b"x"},
     "ban_user": MEMBER,
+    # The node must not fetch the links in generated messages.
+    "change_features": {"link_previews": lambda s: False},
     "change_member": MEMBER,
     "change_password": {"new_password": lambda s: f"another {PASSWORD}"},
     "close_tenant_report": {"report": lambda s: s.customers_report},

@@ -236,7 +236,21 @@ const PURE: &[(&str, &[&str])] = &[
     ("throng-gateway-core", &["bytes"]),
     ("throng-client-core", &["bytes"]),
     ("throng-push-core", &["base64", "ring", "serde_json"]),
-    ("throng-api-core", &["base64", "percent-encoding", "ring", "serde_json", "unicode-normalization"]),
+    (
+        "throng-api-core",
+        &[
+            "base64",
+            "encoding_rs",
+            "html5gum",
+            "linkify",
+            "mime",
+            "percent-encoding",
+            "ring",
+            "serde_json",
+            "unicode-normalization",
+            "url",
+        ],
+    ),
     ("throng-search-core", &["unicode-normalization"]),
     ("throng-video", &["bytes"]),
 ];

@@ -68,6 +68,8 @@ pub(super) fn run(command: AdminCommand) -> Result<(), Failure> {
             who.map(|who| ask(&node, "PUT", "sign-up", json!({"sign_up": who}))).transpose()?;
             outln!("sign-up: {}", text(&get(&node, "invitations")?["sign_up"]));
         }
+        AdminCommand::LinkPreviews { state, node } => link_previews(&node, state.as_deref())?,
+        AdminCommand::MeetingUrl { url, node } => meeting_url(&node, url.as_deref())?,
         AdminCommand::Reports { close: Some(id), delete, node } => {
             ask(&node, "POST", &format!("reports/{}/close", encoded(&id)), json!({"delete": delete}))?;
             outln!("the report is closed");
@@ -172,6 +174,25 @@ fn mail(node: &ClusterOpsArgs, test: Option<String>, unclaimed: bool) -> Result<
     outln!("waiting mails: {}", state["waiting"]);
     outln!("unclaimed accounts with an address: {}", state["unclaimed_with_address"]);
     outln!("unclaimed accounts without one: {}", state["unclaimed_without_address"]);
+    Ok(())
+}
+
+fn link_previews(node: &ClusterOpsArgs, state: Option<&str>) -> Result<(), Failure> {
+    let features = match state {
+        Some(state) => ask(node, "PATCH", "features", json!({"link_previews": state == "on"}))?,
+        None => get(node, "features")?,
+    };
+    outln!("link previews: {}", if features["link_previews"] == true { "on" } else { "off" });
+    Ok(())
+}
+
+fn meeting_url(node: &ClusterOpsArgs, url: Option<&str>) -> Result<(), Failure> {
+    let features = match url.map(|url| if url == "none" { "" } else { url }) {
+        Some(url) => ask(node, "PATCH", "features", json!({"meeting_url": url}))?,
+        None => get(node, "features")?,
+    };
+    let url = features["meeting_url"].as_str().filter(|url| !url.is_empty());
+    outln!("meeting address: {}", url.unwrap_or("none"));
     Ok(())
 }
 

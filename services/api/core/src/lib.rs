@@ -15,6 +15,9 @@
 //! | `scopes.rs` | which requests bots and backends may make |
 //! | `form.rs` | which fields a form has |
 //! | `slack/` | which message the payload of an incoming webhook becomes |
+//! | `prose.rs` | which parts of a message are not code |
+//! | `previews/` | which link of a message gets a preview, and what its page says |
+//! | `meeting.rs` | which addresses for meetings are accepted |
 //! | `sends.rs` | under which device and number a message is sent |
 //! | `polls/` | what a poll returns, given its cursors and the state of its session |
 //! | `scim/` | how the users, changes and filters of SCIM are read |
@@ -31,8 +34,11 @@ pub mod form;
 mod guesses;
 mod invitations;
 pub mod limits;
+mod meeting;
 mod names;
 pub mod polls;
+pub mod previews;
+mod prose;
 mod refresh;
 mod reserved;
 pub mod scim;
@@ -46,6 +52,7 @@ pub use bearer::Bearer;
 pub use fair_queue::FairQueue;
 pub use guesses::{Guess, GuessLimits, Guesses, Target};
 pub use invitations::{InvitationKey, InvitationLink, Newcomer};
+pub use meeting::meeting_url;
 pub use names::{DisplayName, Invalid, Name, Password};
 pub use refresh::{Login, RefreshId, RefreshKey, RefreshOutcome};
 pub use sends::{RequestIds, Sender, Senders};

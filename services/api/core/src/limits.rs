@@ -141,3 +141,21 @@ pub const SCIM_PAGE_MAX: u64 = 200;
 
 /// Fields of a form. Programs send one, or a few that are ignored.
 pub const FORM_FIELDS_MAX: usize = 16;
+
+/// Length of the address for meetings, in bytes.
+pub const MEETING_URL_BYTES_MAX: usize = 200;
+
+/// Length of a link that gets a preview, and of the address of its picture, in bytes.
+pub const LINK_BYTES_MAX: usize = 2 * 1024;
+
+/// The beginning of a page in which its charset is looked for. HTML §4.2.5.4 allows 1,024 bytes, but many pages need more.
+pub const CHARSET_SCAN_BYTES: usize = 16 * 1024;
+
+/// Length of the title in the preview of a link.
+pub const TITLE_CHARS_MAX: usize = 200;
+
+/// Length of its description.
+pub const DESCRIPTION_CHARS_MAX: usize = 300;
+
+/// Length of the name of its site.
+pub const SITE_CHARS_MAX: usize = 80;

@@ -5,6 +5,7 @@
 
 mod belongings;
 mod default_groups;
+mod features;
 mod grants;
 mod handover;
 pub(crate) mod import;
@@ -64,6 +65,7 @@ pub(crate) fn routes() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(mail::send_test_mail))
         .routes(routes!(mail::mail_unclaimed))
         .routes(routes!(mail::set_person_address))
+        .routes(routes!(features::show_features, features::change_features))
         .routes(routes!(server::set_sign_up))
         .routes(routes!(server::show_storage))
         .routes(routes!(server::read_log))

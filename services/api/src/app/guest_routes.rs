@@ -26,6 +26,7 @@ const OPEN: &[(&str, &[&str])] = &[
     ("/v1/channels/{channel}/messages", &["GET", "POST"]),
     ("/v1/channels/{channel}/messages/{seq}", &["PATCH", "DELETE"]),
     ("/v1/channels/{channel}/messages/{seq}/files", &["GET"]),
+    ("/v1/channels/{channel}/messages/{seq}/preview", &["GET"]),
     ("/v1/channels/{channel}/messages/{seq}/reactions", &["GET"]),
     ("/v1/channels/{channel}/messages/{seq}/reactions/{emoji}", &["PUT", "DELETE"]),
     ("/v1/channels/{channel}/messages/{seq}/thread", &["GET"]),

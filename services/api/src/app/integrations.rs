@@ -1,13 +1,16 @@
 //! The state that bots, backends and webhooks share.
 
 use std::collections::HashMap;
+use std::io;
 use std::sync::{Mutex, PoisonError};
 use std::time::Instant;
 
+use axum::http::HeaderMap;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::digest::{SHA256, digest};
 use throng_database::Backlog;
+use throng_outbound::Endpoint;
 use throng_wire::{ChannelId, DeviceId, Seq, Tenant};
 use tokio::sync::Notify;
 use tokio::time::sleep;
@@ -58,6 +61,16 @@ impl Integrations {
     pub(crate) fn new(options: IntegrationOptions, secret: &[u8]) -> Self {
         let cursors = Sealer::new(secret, "throng channel cursors");
         Self { options, news: Notify::new(), tokens: Mutex::default(), cursors }
+    }
+
+    /// Whether the operator has exempted a URL from the need for TLS and a public address.
+    pub(crate) fn is_listed(&self, url: &str) -> bool {
+        self.options.private_urls.iter().any(|listed| listed == url)
+    }
+
+    /// Prepares requests to a URL that a user has chosen.
+    pub(crate) fn endpoint(&self, url: &str, headers: HeaderMap) -> io::Result<Endpoint> {
+        if self.is_listed(url) { Endpoint::new(url, headers) } else { Endpoint::public(url, headers) }
     }
 
     pub(crate) fn token_of(&self, key: DeviceId, now: Instant, issue: impl FnOnce() -> String) -> String {

@@ -21,6 +21,7 @@ mod passwords;
 pub(crate) mod policy;
 pub(crate) mod poll_counters;
 pub(crate) mod poll_sessions;
+pub(crate) mod previews;
 mod probes;
 pub(crate) mod provider;
 pub(crate) mod publish;
@@ -55,6 +56,7 @@ use crate::app::options::{CallOptions, FeedOptions, Options, Push};
 use crate::app::passwords::Passwords;
 use crate::app::policy::LoginPolicy;
 use crate::app::poll_sessions::Sessions;
+use crate::app::previews::Previews;
 use crate::app::probes::Probes;
 use crate::app::provider::Provider;
 use crate::app::sealer::Sealer;
@@ -89,6 +91,7 @@ pub(crate) struct App {
     /// Bots and incoming webhooks, by their creator.
     pub(crate) new_bots: Limiter,
     pub(crate) integrations: Integrations,
+    pub(crate) previews: Previews,
     pub(crate) calls: CallOptions,
     pub(crate) request_ids: RequestIds,
     pub(crate) senders: Mutex<Senders>,
@@ -194,6 +197,7 @@ impl App {
             )?,
             new_bots: Limiter::new(clock, NEW_BOTS, "new bots and webhooks")?,
             integrations: Integrations::new(options.integrations, &options.secret),
+            previews: Previews::new(clock)?,
             request_ids: RequestIds::new(&options.secret),
             senders: Mutex::default(),
             sender_ids: SenderIds::default(),

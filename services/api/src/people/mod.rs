@@ -68,6 +68,13 @@ pub(crate) struct Profile {
     /// True in the answer to a login and in `GET /v1/me` if the name was only suggested. Ask the person, and set it with `PATCH /v1/me`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) may_rename: Option<bool>,
+    /// True in `GET /v1/me` if an admin has turned previews of links on. Otherwise it is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    link_previews: Option<bool>,
+    /// The server's address for meetings, if it has one. Append a slash and a random name. Only in `GET /v1/me`, and not for bots.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "https://meet.example.org")]
+    meeting_url: Option<String>,
 }
 
 impl Profile {
@@ -88,6 +95,8 @@ impl Profile {
             role: None,
             oidc: None,
             may_rename: None,
+            link_previews: None,
+            meeting_url: None,
         }
     }
 
@@ -190,6 +199,10 @@ pub(crate) async fn show_me(
         let account = store.account(&Name::parse(&profile.name)?).await?;
         profile.may_rename = account.is_some_and(|it| it.may_rename).then_some(true);
     }
+    let features = store.features().await?;
+    profile.link_previews = features.link_previews.then_some(true);
+    // Such a service is often open to all who know it, and the key of a bot may outlast its owner's account.
+    profile.meeting_url = Some(features.meeting_url).filter(|url| !url.is_empty() && profile.bot.is_none());
     Ok(Json(profile))
 }
 

@@ -6,7 +6,9 @@
 use std::ops::RangeInclusive;
 
 use serde_json::{Map, Value, json};
-use throng_api_core::limits::{DISPLAY_NAME_CHARS, NAME_CHARS, PASSWORD_CHARS, REFRESH_ID_BYTES};
+use throng_api_core::limits::{
+    DISPLAY_NAME_CHARS, MEETING_URL_BYTES_MAX, NAME_CHARS, PASSWORD_CHARS, REFRESH_ID_BYTES,
+};
 use throng_wire::UserId;
 use throng_wire::limits::{
     AVATAR_MAX, EMOJI_MAX, NAME_MAX, NEVER_MS, PUSH_ADDRESS_MAX, QUERY_BYTES_MAX, SLOW_MODE_S_MAX,
@@ -92,6 +94,7 @@ fn keywords(form: &str) -> Option<Value> {
         "record-name" => plain(CHANNEL_VALUE_NAME_BYTES_MAX),
         "record-value" => text(1..=CHANNEL_VALUE_BYTES_MAX, r"[^\x00]*"),
         "photo-url" => text(7..=PHOTO_URL_BYTES_MAX, "https?://[!#-;=?-~]*"),
+        "meeting-url" => text(0..=MEETING_URL_BYTES_MAX, r#"(https://[!"$->@-~]+)?"#),
         "webhook-name" => plain(WEBHOOK_NAME_BYTES_MAX),
         "webhook-url" => text(8..=WEBHOOK_URL_BYTES_MAX, r#"https?://[!"$-~]+"#),
         "webhook-secret" => {

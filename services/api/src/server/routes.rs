@@ -47,7 +47,7 @@ use crate::server::chat_app::ChatApp;
 use crate::server::document::{Document, takes_no_query};
 use crate::server::prices::price_of;
 use crate::server::{chat_app, cors, docs};
-use crate::{accounts, admin, channels, mail, people, scim};
+use crate::{accounts, admin, channels, mail, people, previews, scim};
 
 /// Headers of every response that lacks them. Pages load nothing from other hosts, run no inline scripts and cannot be framed.
 /// They may show pictures and play sound that they have made themselves, and compile the WebAssembly of encryption.
@@ -117,6 +117,7 @@ pub(super) fn documented() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(threads::mark_thread_read))
         .routes(routes!(threads::unfollow_thread))
         .routes(routes!(downloads::list_file_links))
+        .routes(routes!(previews::show_preview))
         .routes(routes!(lists::list_pins))
         .routes(routes!(lists::read_thread))
         .routes(routes!(lists::show_event))

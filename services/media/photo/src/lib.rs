@@ -35,10 +35,7 @@ pub enum Error {
 /// # Errors
 /// [`Error`]. A process that exceeds a limit is ended by a signal instead.
 pub fn run() -> Result<(), Error> {
-    sandbox::enter()?;
-    let mut input = Vec::new();
-    io::stdin().read_to_end(&mut input)?;
-    let input = Bytes::from(input);
+    let input = confine_and_read()?;
     let cleaned = metadata::remove(&input, thumbnail::orientation(&input)).ok_or(Error::Metadata)?;
     let photo = cleaned.bytes;
     let made = cleaned.is_sound.then(|| thumbnail::make(&input).ok()).flatten().unwrap_or_default();
@@ -54,4 +51,22 @@ pub fn run() -> Result<(), Error> {
         out.write_all(part)?;
     }
     Ok(out.flush()?)
+}
+
+/// Does the same as [`run`], but writes only a thumbnail of at most 32 KiB, or nothing if it cannot make one.
+///
+/// # Errors
+/// [`Error::Io`].
+pub fn run_small() -> Result<(), Error> {
+    let made = thumbnail::make_small(&confine_and_read()?).unwrap_or_default();
+    let mut out = io::stdout().lock();
+    out.write_all(&made.thumbnail)?;
+    Ok(out.flush()?)
+}
+
+fn confine_and_read() -> io::Result<Bytes> {
+    sandbox::enter()?;
+    let mut input = Vec::new();
+    io::stdin().read_to_end(&mut input)?;
+    Ok(input.into())
 }

@@ -18,6 +18,9 @@ pub(crate) const NICENESS: i32 = 3;
 /// Width and height of a thumbnail, in pixels: twice the size at which the chat app shows it.
 pub(crate) const THUMBNAIL_MAX: (u32, u32) = (840, 560);
 
+/// Width and height of the picture in the preview of a link, in pixels.
+pub(crate) const SMALL_MAX: (u32, u32) = (400, 300);
+
 /// A thumbnail above this many bytes is no larger than its photo. Otherwise, 640 bytes of WebP could take 1.9 MB.
 pub(crate) const THUMBNAIL_FREE_BYTES: usize = 32 * 1024;
 

@@ -12,7 +12,8 @@ use image::{
 };
 
 use crate::limits::{
-    DECODER_BYTES, PIXELS_MAX, PLACEHOLDER_SOURCE_MAX, PROFILE_BYTES_MAX, THUMBNAIL_FREE_BYTES, THUMBNAIL_MAX,
+    DECODER_BYTES, PIXELS_MAX, PLACEHOLDER_SOURCE_MAX, PROFILE_BYTES_MAX, SMALL_MAX, THUMBNAIL_FREE_BYTES,
+    THUMBNAIL_MAX,
 };
 
 const JPEG_QUALITY: u8 = 80;
@@ -62,6 +63,14 @@ pub(crate) fn orientation(photo: &[u8]) -> Orientation {
 }
 
 pub(crate) fn make(photo: &[u8]) -> ImageResult<Made> {
+    make_within(photo, THUMBNAIL_MAX, photo.len().max(THUMBNAIL_FREE_BYTES))
+}
+
+pub(crate) fn make_small(photo: &[u8]) -> ImageResult<Made> {
+    make_within(photo, SMALL_MAX, THUMBNAIL_FREE_BYTES)
+}
+
+fn make_within(photo: &[u8], size_max: (u32, u32), bytes_max: usize) -> ImageResult<Made> {
     let mut decoder = open(photo)?;
     let (width, height) = decoder.dimensions();
     if !(1..=PIXELS_MAX).contains(&(u64::from(width) * u64::from(height))) {
@@ -70,13 +79,13 @@ pub(crate) fn make(photo: &[u8]) -> ImageResult<Made> {
     let orientation = orientation(photo);
     let profile = decoder.icc_profile().ok().flatten();
     let turned = |(width, height)| if orientation.to_exif() > 4 { (height, width) } else { (width, height) };
-    let mut small = shrink(first_picture(photo, decoder)?, turned(THUMBNAIL_MAX));
+    let mut small = shrink(first_picture(photo, decoder)?, turned(size_max));
     small.apply_orientation(orientation);
     if let Some(gamma) = unusual_gamma(photo).filter(|_| profile.is_none()) {
         small = to_srgb(small, gamma);
     }
     let mut thumbnail = encode(&small, profile.clone())?;
-    while thumbnail.len() > photo.len().max(THUMBNAIL_FREE_BYTES) {
+    while thumbnail.len() > bytes_max {
         small = small.thumbnail(small.width().div_ceil(2), small.height().div_ceil(2));
         thumbnail = encode(&small, profile.clone())?;
     }

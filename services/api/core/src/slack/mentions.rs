@@ -1,6 +1,7 @@
 //! Whom the message of a webhook mentions.
 
 use super::mrkdwn::MENTION;
+use crate::prose::prose;
 
 /// The words for all members of a group, in Slack and in Mattermost.
 const EVERYONE: [&str; 4] = ["channel", "here", "everyone", "all"];
@@ -31,14 +32,6 @@ pub(super) fn mentions(own: &str, text: &str, most: usize) -> Vec<Mention> {
         }
     }
     mentions
-}
-
-/// The parts of a text outside code. A single backtick without a partner, as in "can`t", begins none.
-fn prose(text: &str) -> impl Iterator<Item = &str> {
-    text.split("```").step_by(2).flat_map(|part| {
-        let unpaired = part.rsplit_once('`').filter(|_| part.matches('`').count() % 2 == 1);
-        part.split('`').step_by(2).chain(unpaired.map(|(_, after)| after))
-    })
 }
 
 fn is_of_name(letter: char) -> bool {

@@ -19,8 +19,7 @@ use crate::random::random_hex;
 /// Asks the receiver, unless the operator has listed its URL or the owner already has a working webhook with it.
 pub(super) async fn obtain(app: &App, hook: &Outgoing) -> Result<(), Problem> {
     let existing = app.store().await?.outgoing_of(hook.owner, app.host.epoch()).await?;
-    if app.integrations.options.private_urls.contains(&hook.url)
-        || existing.iter().any(|it| it.url == hook.url && !it.is_stopped)
+    if app.integrations.is_listed(&hook.url) || existing.iter().any(|it| it.url == hook.url && !it.is_stopped)
     {
         return Ok(());
     }

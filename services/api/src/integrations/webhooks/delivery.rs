@@ -224,10 +224,7 @@ pub(super) fn endpoint(app: &App, url: &str, added: &str) -> io::Result<Endpoint
             value.try_into().map_err(io::Error::other)?,
         );
     }
-    match app.integrations.options.private_urls.iter().any(|listed| listed == url) {
-        true => Endpoint::new(url, headers),
-        false => Endpoint::public(url, headers),
-    }
+    app.integrations.endpoint(url, headers)
 }
 
 /// Reads a secret in the form that the libraries of Standard Webhooks take.
