@@ -45,6 +45,13 @@ class Mailbox:
         session.host_name = hostname
         return [refusal] if (refusal := self.refusal("EHLO")) else responses
 
+    async def handle_MAIL(self, server, session, envelope, address, options):
+        if refusal := self.refusal("MAIL"):
+            return refusal
+        envelope.mail_from = address
+        envelope.mail_options += options
+        return "250 OK"
+
     async def handle_RCPT(self, server, session, envelope, address, options):
         if refusal := self.refusal("RCPT"):
             self.log(refused=address)
@@ -53,10 +60,12 @@ class Mailbox:
         return "250 OK"
 
     async def handle_DATA(self, server, session, envelope):
+        if refusal := self.refusal("DATA"):
+            return refusal
         mail = email.message_from_bytes(envelope.content, policy=email.policy.default)
         text, html = (mail.get_body([kind]).get_content() for kind in ("plain", "html"))
         headers = {name.lower(): str(value).strip() for name, value in mail.items()}
-        self.log(to=" ".join(envelope.rcpt_tos), headers=headers, text=text, html=html)
+        self.log(to=" ".join(envelope.rcpt_tos), options=envelope.mail_options, headers=headers, text=text, html=html)
         return "250 OK"
 
 

@@ -3,6 +3,7 @@
 mod claims;
 mod rig;
 mod server;
+mod single_sign_on;
 mod summaries;
 
 use serde_json::{Value, json};
@@ -138,7 +139,7 @@ fn invitations(office: &mut Office) {
     let mut ann = Person::log_in(&office.node, "ann");
     assert_eq!(ann.get("/v1/me/mail")["address"], ANN);
     let again = office.node.operate(&["user", "invite", "--mail", ANN]);
-    assert!(again.stderr.contains("An account has this address already"), "{}", again.stderr);
+    assert!(again.stderr.contains("An account has this address already: @ann."), "{}", again.stderr);
 
     // A person's choice comes before their browser.
     for (preferences, expected) in [

@@ -99,6 +99,10 @@ impl MailServer {
     }
 }
 
+fn with_password(node: &Node) -> Person {
+    Person::log_in(node, "alice")
+}
+
 /// A node whose admin is alice, with its mail server.
 pub(super) struct Office {
     pub(super) node: Node,
@@ -114,18 +118,28 @@ impl Office {
 
     /// `accounts` is one more setting of that section.
     pub(super) fn start_with_accounts(accounts: &str, settings: &str) -> Self {
+        Self::start_with_admin(accounts, settings, with_password)
+    }
+
+    /// `enter` creates the account of alice.
+    pub(super) fn start_with_admin(accounts: &str, settings: &str, enter: fn(&Node) -> Person) -> Self {
         let smtp = MailServer::start("none");
         let accounts = if accounts.is_empty() { String::new() } else { format!("accounts.{accounts}\n") };
         let settings = accounts + &smtp.settings(&format!("tls = 'none'\n{settings}"));
-        Self::spawn(&settings, &smtp.certificate(), smtp)
+        Self::spawn(&settings, &smtp.certificate(), smtp, enter)
     }
 
     /// `trusted` replaces the certificate of the mail server as the node's authority.
     pub(super) fn with(smtp: MailServer, settings: &str, trusted: Option<PathBuf>) -> Self {
-        Self::spawn(&smtp.settings(settings), &trusted.unwrap_or_else(|| smtp.certificate()), smtp)
+        Self::spawn(
+            &smtp.settings(settings),
+            &trusted.unwrap_or_else(|| smtp.certificate()),
+            smtp,
+            with_password,
+        )
     }
 
-    fn spawn(settings: &str, trusted: &Path, smtp: MailServer) -> Self {
+    fn spawn(settings: &str, trusted: &Path, smtp: MailServer, enter: fn(&Node) -> Person) -> Self {
         let dir = tempfile::tempdir().expect("a directory");
         let [config, data] = ["throng.toml", "data"].map(|name| dir.path().join(name));
         fs::write(&config, settings).expect("written");
@@ -133,7 +147,7 @@ impl Office {
         command.args(["--shards", "1", "--config"]).arg(config).env_remove("SSL_CERT_DIR");
         command.env("SSL_CERT_FILE", trusted);
         let node = Node::spawn(command, &data, dir.path());
-        let office = Self { alice: Person::log_in(&node, "alice"), node, smtp, _dir: dir };
+        let office = Self { alice: enter(&node), node, smtp, _dir: dir };
         office.user(&["role", "alice", "admin"]);
         office
     }

@@ -53,19 +53,38 @@ fn wrong_settings_are_named() {
 #[test]
 fn a_mail_is_given_up_only_if_its_recipient_does_not_exist() {
     let office = Office::start("");
-    for (address, refusal, failure) in [
-        ("ann@example.org", "450 4.2.0 Greylisted", None),
-        ("ben@example.org", "554 5.7.1 Relay access denied", Some("Relay access denied")),
-    ] {
-        office.smtp.answer(&format!("RCPT {refusal}"));
-        office.user(&["invite", "--mail", address]);
-        wait("it is refused", || office.smtp.log("refused").into_iter().find(|it| it["refused"] == address));
-        if let Some(words) = failure {
-            wait(words, || office.user(&["mail"]).find(words));
-        }
-        office.smtp.answer("");
-        office.smtp.code(address, "welcome");
+    let address = |n| format!("{n}@example.org");
+    office.smtp.answer("RCPT 450 4.2.0 Greylisted");
+    office.user(&["invite", "--mail", BOB]);
+    wait("it is refused", || office.smtp.log("refused").pop());
+    let refusals = [
+        "RCPT 554 5.7.1 Relay access denied",
+        "RCPT 550 relay not permitted",
+        "MAIL 550 This address is not verified",
+        "DATA 554 5.2.252 SendAsDenied",
+    ];
+    for (n, refusal) in refusals.into_iter().enumerate() {
+        office.smtp.answer(refusal);
+        office.user(&["invite", "--mail", &address(n)]);
+        wait(refusal, || office.user(&["mail"]).find(&refusal["RCPT 550 ".len()..]));
     }
+    office.smtp.answer("");
+    for address in (0..refusals.len()).map(address).chain([BOB.to_owned()]) {
+        office.smtp.code(&address, "welcome");
+    }
+
+    // Only letters before the @ need an extension, which some servers lack.
+    for (address, sent_to, is_extended) in [
+        ("ann@bücher.example", "ann@xn--bcher-kva.example", false),
+        ("zoë@example.org", "zoë@example.org", true),
+    ] {
+        office.user(&["mail", "--test", address]);
+        assert_eq!(
+            office.smtp.mail(sent_to, "can send")["options"].to_string().contains("SMTPUTF8"),
+            is_extended
+        );
+    }
+
     office.smtp.answer("RCPT 550 5.1.1 No such user");
     office.user(&["invite", "--mail", "cat@example.org"]);
     office.await_queue();

@@ -158,7 +158,21 @@ fn quiet_times_postpone_a_summary_and_some_accounts_get_none() {
     readers[0].must("PATCH", "/v1/me/settings", json!({"quiet_until": 0}));
     let mail = office.smtp.mail(BOB, "Lunch?");
     assert_eq!(mail["headers"]["subject"], "1 unread message at chat.example");
+    assert!(!text(&mail["text"]).contains("Further chats"));
     assert_eq!(office.smtp.log("to"), [mail]);
+
+    // After a holiday, a summary says that it is not complete.
+    let [bob, ..] = &mut readers;
+    bob.must("PATCH", "/v1/me/settings", json!({"quiet_until": (1u64 << 53) - 1}));
+    await_check(&office, "bob");
+    for n in 0..21 {
+        let chat = group(&mut office.alice, &n.to_string(), bob);
+        send(&mut office.alice, &chat, json!({"text": "Welcome back", "mentions": [2]}));
+        await_count(bob, &chat, "mentions", 1);
+    }
+    await_check(&office, "bob");
+    bob.must("PATCH", "/v1/me/settings", json!({"quiet_until": 0}));
+    assert_eq!(text(&office.smtp.mail(BOB, "Further chats")["text"]).matches("Welcome back").count(), 20);
 }
 
 #[test]

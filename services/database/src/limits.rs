@@ -126,8 +126,11 @@ pub const LINKS_MAX: u32 = 1_000;
 /// Waiting mails in each lane of the queue, of about 1 KB each. A request for a further one is answered BUSY.
 pub const MAILS_PER_LANE: u64 = 20_000;
 
-/// How long a mail or a summary belongs to one process: 15 s for the shards, 15 s for the mail server, and a margin.
-pub const MAIL_LEASE: Duration = Duration::from_secs(45);
+/// How long a mail or a summary belongs to one process: 15 s for the shards, 135 s for the mail server, and a margin.
+pub const MAIL_LEASE: Duration = Duration::from_secs(165);
+
+/// Earlier links into an account that stay valid when a further one is mailed to the same address.
+pub(crate) const EARLIER_MAILED_LINKS: i64 = 4;
 
 /// How long an erasure remembers its channels: longer than any backup takes. A backup may have a channel from before the
 /// erasure, and the empty inbox from after it.

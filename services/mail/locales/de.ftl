@@ -79,6 +79,7 @@ more-messages =
         [one] Und { $count } frühere Nachricht.
        *[other] Und { $count } frühere Nachrichten.
     }
+more-chats = Auch in weiteren Chats gibt es ungelesene Nachrichten. Du findest sie in der App.
 unnamed-chat = Gruppe ohne Namen
 unknown-sender = Unbekannte Person
 no-text = (Öffne den Chat, um diese Nachricht zu sehen.)

@@ -79,6 +79,7 @@ more-messages =
         [one] And { $count } earlier message.
        *[other] And { $count } earlier messages.
     }
+more-chats = Further chats have unread messages too. You find them in the app.
 unnamed-chat = Group without a name
 unknown-sender = Unknown person
 no-text = (Open the chat to see this message.)

@@ -79,6 +79,7 @@ more-messages =
         [one] Y { $count } mensaje anterior.
        *[other] Y { $count } mensajes anteriores.
     }
+more-chats = Hay más chats con mensajes sin leer. Los encontrarás en la aplicación.
 unnamed-chat = Grupo sin nombre
 unknown-sender = Persona desconocida
 no-text = (Abre el chat para ver este mensaje.)

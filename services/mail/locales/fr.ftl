@@ -79,6 +79,7 @@ more-messages =
         [one] Et { $count } message plus ancien.
        *[other] Et { $count } messages plus anciens.
     }
+more-chats = D’autres discussions ont aussi des messages non lus. Vous les trouverez dans l’application.
 unnamed-chat = Groupe sans nom
 unknown-sender = Personne inconnue
 no-text = (Ouvrez la discussion pour voir ce message.)

@@ -71,6 +71,7 @@ summary =
     .text = { $account } 宛ての次のメンションとダイレクトメッセージが未読です。
     .action = このまとめメールの配信を停止
 more-messages = ほかに { $count } 件のメッセージがあります。
+more-chats = ほかのチャットにも未読メッセージがあります。アプリで確認してください。
 unnamed-chat = 名前のないグループ
 unknown-sender = 不明なユーザー
 no-text = （このメッセージはチャットを開いて確認してください。）

@@ -73,6 +73,9 @@ pub struct Letter {
     /// The contents of a summary, which is never stored.
     #[serde(skip)]
     pub chats: Vec<Chat>,
+    /// Whether the summary leaves out further chats.
+    #[serde(skip)]
+    pub has_more_chats: bool,
 }
 
 /// A chat in a summary.
@@ -108,6 +111,7 @@ impl Letter {
             link: None,
             one_click: None,
             chats: Vec::new(),
+            has_more_chats: false,
         }
     }
 
@@ -137,6 +141,7 @@ impl Letter {
             }));
             blocks.extend(say("more-messages", chat.more).filter(|_| chat.more > 0).map(Block::Text));
         }
+        blocks.extend(say("more-chats", 0).filter(|_| self.has_more_chats).map(Block::Text));
         blocks.extend(part("action").zip(self.link.clone()).map(|(text, url)| Block::Link { text, url }));
         blocks.extend(part("advice").map(Block::Text));
         Page { language: self.language, subject: part("subject").unwrap_or_default(), blocks }

@@ -7,15 +7,20 @@
 //! | `catalogue.rs` | the texts, from the Fluent files in `locales/` |
 //! | `letter.rs` | the kinds of mail, and their paragraphs |
 //! | `page.rs` | paragraphs as plain text and as HTML |
-//! | `smtp.rs` | headers, the connection, and the meaning of a refusal |
+//! | `addresses.rs` | addresses and the greeting, as SMTP needs them |
+//! | `smtp.rs` | headers, the connection, and the commands |
+//! | `failure.rs` | the meaning of a refusal |
 
+mod addresses;
 mod catalogue;
+mod failure;
 mod language;
 mod letter;
 pub mod limits;
 mod page;
 mod smtp;
 
+pub use failure::Failure;
 pub use language::Language;
 pub use letter::{Chat, Letter, Message, Topic};
-pub use smtp::{Encryption, Failure, InvalidServer, Server, ServerOptions};
+pub use smtp::{Encryption, InvalidServer, Server, ServerOptions};

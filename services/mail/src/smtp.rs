@@ -1,20 +1,25 @@
 //! The mail server. Each mail has its own connection, so a failure before the envelope is never the fault of the mail.
 
-use std::error::Error as _;
 use std::net::IpAddr;
+use std::time::Duration;
 
+use lettre::Address;
 use lettre::address::Envelope;
 use lettre::message::header::{HeaderName, HeaderValue};
 use lettre::message::{Mailbox, MultiPart};
 use lettre::transport::smtp::Error;
 use lettre::transport::smtp::authentication::{Credentials, DEFAULT_MECHANISMS};
 use lettre::transport::smtp::client::{AsyncSmtpConnection, TlsParameters};
-use lettre::transport::smtp::extension::ClientId;
+use lettre::transport::smtp::commands::{Data, Mail, Rcpt};
+use lettre::transport::smtp::extension::{Extension, MailBodyParameter, MailParameter};
+use lettre::transport::smtp::response::Response;
 use serde::Deserialize;
 use tokio::time::{Instant, timeout, timeout_at};
 
+use crate::addresses::{address, greeting, sender};
+use crate::failure::{Failure, reason};
 use crate::letter::Letter;
-use crate::limits::{QUIT_TIME_MAX, REASON_CHARS, SEND_TIME_MAX};
+use crate::limits::{ANSWER_TIME_MAX, QUIT_TIME_MAX, SEND_TIME_MAX};
 
 /// How the connection is encrypted. It never falls back to less.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
@@ -26,6 +31,25 @@ pub enum Encryption {
     /// TLS from the first byte (RFC 8314).
     Implicit,
     None,
+}
+
+impl Encryption {
+    fn usual_port(self) -> u16 {
+        match self {
+            Self::StartTls => 587,
+            Self::Implicit => 465,
+            Self::None => 25,
+        }
+    }
+
+    /// Returns advice if a port usually needs another kind. The mistake shows only as silence, or as an error of TLS.
+    fn advice(self, port: u16) -> &'static str {
+        match (self, port) {
+            (Self::StartTls | Self::None, 465) => "; port 465 usually needs mail.tls = \"implicit\"",
+            (Self::Implicit, 25 | 587) => "; this port usually needs mail.tls = \"starttls\"",
+            _ => "",
+        }
+    }
 }
 
 /// The settings of a mail server.
@@ -46,23 +70,6 @@ pub struct ServerOptions {
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
 pub struct InvalidServer(&'static str);
-
-/// Why a mail was not accepted, with the answer of the server or the network.
-#[derive(Clone, Debug, thiserror::Error)]
-pub enum Failure {
-    /// The connection, TLS or the login has failed. No mail can be sent.
-    #[error("{0}")]
-    Unreachable(String),
-    /// The server has refused the mail for a reason that its operator can remove, such as a rule about senders.
-    #[error("{0}")]
-    Refused(String),
-    /// The recipient cannot get it now.
-    #[error("{0}")]
-    Deferred(String),
-    /// The recipient will never get it.
-    #[error("{0}")]
-    Undeliverable(String),
-}
 
 /// A mail server that relays for this one.
 #[derive(Clone)]
@@ -96,17 +103,12 @@ impl Server {
             (Some(user), Some(password)) => Some(Credentials::new(user, password)),
             _ => return Err(InvalidServer("user and mail.password must be set together")),
         };
-        let usual_port = match tls {
-            Encryption::StartTls => 587,
-            Encryption::Implicit => 465,
-            Encryption::None => 25,
-        };
         let no_sender = InvalidServer("from must be an address such as \"Example Chat <chat@example.org>\"");
         Ok(Self {
             certificates: TlsParameters::new(host.clone())
                 .map_err(|_| InvalidServer("tls cannot be set up"))?,
-            from: from.parse().map_err(|_| no_sender)?,
-            port: port.unwrap_or(usual_port),
+            from: sender(&from).ok_or(no_sender)?,
+            port: port.unwrap_or(tls.usual_port()),
             host,
             tls,
             credentials,
@@ -134,24 +136,57 @@ impl Server {
     /// # Errors
     /// [`Failure`]. If the server's last answer was lost, the mail may arrive anyway.
     pub async fn send(&self, letter: &Letter, id: &str) -> Result<(), Failure> {
-        let message = self.compose(letter, id).map_err(|error| Failure::Undeliverable(error.to_string()))?;
+        let to =
+            address(&letter.to).ok_or_else(|| Failure::Undeliverable("the address is not valid".into()))?;
+        let text =
+            self.compose(letter, &to, id).map_err(|error| Failure::Undeliverable(error.to_string()))?;
         let deadline = Instant::now() + SEND_TIME_MAX;
         let mut connection = self.connect(deadline).await?;
-        let sent = timeout_at(deadline, connection.send(message.envelope(), &message.formatted())).await;
-        sent.map_err(|_| Failure::Refused(too_slow()))?.map_err(|error| classify(&error))?;
-        let _ = timeout(QUIT_TIME_MAX, connection.quit()).await;
-        Ok(())
+        let sent = async {
+            let announced = timeout_at(deadline, self.announce(&mut connection, to)).await;
+            announced.map_err(|_| Failure::Refused(too_slow(SEND_TIME_MAX)))??;
+            let answer = timeout(ANSWER_TIME_MAX, connection.message(&text.formatted())).await;
+            require(250, answer.map_err(|_| Failure::Refused(too_slow(ANSWER_TIME_MAX)))?)
+        };
+        let sent = sent.await;
+        let _ = timeout(QUIT_TIME_MAX, connection.abort()).await;
+        sent
     }
 
-    fn compose(&self, letter: &Letter, id: &str) -> Result<lettre::Message, Box<dyn std::error::Error>> {
+    /// Sends the envelope. The library's `send` would not tell which command was refused, and the codes do not either.
+    async fn announce(&self, connection: &mut AsyncSmtpConnection, to: Address) -> Result<(), Failure> {
+        let from = self.from.email.clone();
+        let mut parameters = Vec::new();
+        if !(from.user().is_ascii() && to.user().is_ascii()) {
+            if !connection.server_info().supports_feature(Extension::SmtpUtfEight) {
+                let lack = "an address needs SMTPUTF8, which the server lacks".to_owned();
+                return Err(if to.user().is_ascii() {
+                    Failure::Refused(lack)
+                } else {
+                    Failure::Undeliverable(lack)
+                });
+            }
+            parameters =
+                vec![MailParameter::SmtpUtfEight, MailParameter::Body(MailBodyParameter::EightBitMime)];
+        }
+        require(250, connection.command(Mail::new(Some(from), parameters)).await)?;
+        connection.command(Rcpt::new(to, Vec::new())).await.map_err(|error| Failure::of_recipient(&error))?;
+        require(354, connection.command(Data).await)
+    }
+
+    fn compose(
+        &self,
+        letter: &Letter,
+        to: &Address,
+        id: &str,
+    ) -> Result<lettre::Message, lettre::error::Error> {
         let header =
             |name, value: &str| HeaderValue::new(HeaderName::new_from_ascii_str(name), value.to_owned());
         let page = letter.page(&self.own_host);
-        let to: lettre::Address = letter.to.parse()?;
         let mut builder = lettre::Message::builder()
             .envelope(Envelope::new(Some(self.from.email.clone()), vec![to.clone()])?)
             .from(self.from.clone())
-            .to(to.into())
+            .to(to.clone().into())
             .subject(&page.subject)
             .message_id(Some(format!("<{id}@{}>", self.from.email.domain())))
             .raw_header(header("Content-Language", letter.language.tag()))
@@ -161,16 +196,12 @@ impl Server {
                 .raw_header(header("List-Unsubscribe", &format!("<{url}>")))
                 .raw_header(header("List-Unsubscribe-Post", "List-Unsubscribe=One-Click"));
         }
-        Ok(builder.multipart(MultiPart::alternative_plain_html(page.plain(), page.html()))?)
+        builder.multipart(MultiPart::alternative_plain_html(page.plain(), page.html()))
     }
 
     async fn connect(&self, deadline: Instant) -> Result<AsyncSmtpConnection, Failure> {
         let connecting = async {
-            let hello = match self.own_host.trim_matches(['[', ']']).parse() {
-                Ok(IpAddr::V4(address)) => ClientId::Ipv4(address),
-                Ok(IpAddr::V6(address)) => ClientId::Ipv6(address),
-                Err(_) => ClientId::Domain(self.own_host.clone()),
-            };
+            let hello = greeting(&self.own_host, &self.from.email);
             let implicit = (self.tls == Encryption::Implicit).then(|| self.certificates.clone());
             let address = (self.host.as_str(), self.port);
             let mut connection =
@@ -183,9 +214,12 @@ impl Server {
             }
             Ok::<_, Error>(connection)
         };
-        let connected =
-            timeout_at(deadline, connecting).await.map_err(|_| Failure::Unreachable(too_slow()))?;
-        connected.map_err(|error| Failure::Unreachable(reason(&error)))
+        let why = match timeout_at(deadline, connecting).await {
+            Ok(Ok(connection)) => return Ok(connection),
+            Ok(Err(error)) => reason(&error),
+            Err(_) => too_slow(SEND_TIME_MAX),
+        };
+        Err(Failure::Unreachable(why + self.tls.advice(self.port)))
     }
 }
 
@@ -195,30 +229,28 @@ impl std::fmt::Debug for Server {
     }
 }
 
-/// A mail is given up only if the refusal is about its recipient. Servers also answer 5xx while they are set up wrongly.
-fn classify(error: &Error) -> Failure {
-    let answer = error.source().map(ToString::to_string).unwrap_or_default();
-    // An enhanced status code is class.subject.detail (RFC 3463). Subject 1 is an address, of which 7 and 8 are the sender's,
-    // and subject 2 is a mailbox.
-    let code = Vec::from_iter(answer.split(' ').next().unwrap_or_default().split('.'));
-    let is_about_recipient = match code[..] {
-        [_, "1", detail] => !["7", "8"].contains(&detail),
-        [_, subject, _] => subject == "2",
-        _ => error.status().is_some_and(|status| [450, 452, 550, 551, 552].contains(&u16::from(status))),
-    };
-    match is_about_recipient {
-        true if error.is_permanent() => Failure::Undeliverable(reason(error)),
-        true => Failure::Deferred(reason(error)),
-        // The address needs SMTPUTF8, which the server lacks.
-        false if error.is_client() => Failure::Undeliverable(reason(error)),
-        false => Failure::Refused(reason(error)),
+fn require(code: u16, answer: Result<Response, Error>) -> Result<(), Failure> {
+    let answer = answer.map_err(|error| Failure::Refused(reason(&error)))?;
+    answer
+        .has_code(code)
+        .then_some(())
+        .ok_or_else(|| Failure::Refused(format!("it has answered {}", answer.code())))
+}
+
+fn too_slow(limit: Duration) -> String {
+    format!("it has not answered within {} s", limit.as_secs())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_usual_port_of_another_kind_of_encryption_gets_advice() {
+        for tls in [Encryption::StartTls, Encryption::Implicit, Encryption::None] {
+            assert_eq!(tls.advice(tls.usual_port()), "");
+        }
+        assert!(Encryption::StartTls.advice(465).contains("implicit"));
+        assert!(Encryption::Implicit.advice(587).contains("starttls"));
     }
-}
-
-fn reason(error: &Error) -> String {
-    error.to_string().replace(char::is_control, " ").chars().take(REASON_CHARS).collect()
-}
-
-fn too_slow() -> String {
-    format!("it has not answered within {} s", SEND_TIME_MAX.as_secs())
 }

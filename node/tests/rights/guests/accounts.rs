@@ -58,6 +58,11 @@ fn a_link_to_one_group_does_not_open_the_company() {
             && user(node, &["list"]).contains(" guest ")
     );
 
+    // The form for a new account tells that a name is taken, but admins see each such attempt.
+    let guess = json!({"name": SECRET, "password": PASSWORD, "invitation": link(alice, project, json!({}))});
+    assert_eq!(Person::connect(&node.websocket(), "").status("POST", "/v1/accounts", guess), 409);
+    assert!(user(node, &["log"]).contains("alice name taken"));
+
     let code = link(alice, project, json!({"admits_as": "colleague"}));
     assert_eq!(gus.get(&format!("/v1/invitations/{code}"))["admits_as"], "colleague");
     let mut cleo = join(node, "cleo", &code);

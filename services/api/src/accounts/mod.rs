@@ -2,6 +2,7 @@
 
 pub(crate) mod devices;
 pub(crate) mod links;
+mod login_name;
 pub(crate) mod oidc;
 pub(crate) mod provider_logout;
 pub(crate) mod second_factor;
@@ -23,6 +24,7 @@ use throng_wire::{Code, DeviceId, Reach, UserId, frame};
 use utoipa::ToSchema;
 
 use crate::accounts::links::link_ended;
+use crate::accounts::login_name::LoginName;
 use crate::accounts::second_factor::OtpSetup;
 use crate::app::counters::Change;
 use crate::app::discovery::{Discovered, Locality};
@@ -59,6 +61,7 @@ pub(crate) struct NewAccount {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Credentials {
+    /// The name of the account, or its mail address.
     #[schema(example = "bob")]
     name: String,
     #[schema(example = "correct horse battery staple")]
@@ -136,7 +139,12 @@ pub(crate) async fn sign_up(
     let display_name =
         new.display_name.map_or(Ok(DisplayName::from(&name)), |text| DisplayName::parse(&text))?;
     let device_name = name_of_device(new.device_name)?;
-    let account = new_account(&app, client, &name, &display_name, password).await?;
+    let account = match new_account(&app, client, &name, &display_name, password).await {
+        Err(problem) if problem.is(Code::CONFLICT) => {
+            return Err(app.refuse_taken_name(invitation.as_ref()).await);
+        }
+        account => account?,
+    };
     let role = invitation.as_ref().map(|link| link.role).unwrap_or_default();
     let enrolment = app.check_factor(client, (account.user, role), None, new.otp_setup).await?;
     let login = new_login(&app, &account, device_name)?;
@@ -153,7 +161,7 @@ pub(crate) async fn sign_up(
             let login = logged_in(&app, &locality, account, login.device).await?;
             Ok((StatusCode::CREATED, Json(Login { recovery_codes, ..login })))
         }
-        Added::Taken => Err(Problem::name_is_taken()),
+        Added::Taken => Err(app.refuse_taken_name(invitation.as_ref()).await),
         Added::Full => Err(link_ended()),
     }
 }
@@ -198,16 +206,20 @@ pub(crate) async fn log_in(
 ) -> Result<Json<Login>, Problem> {
     app.admit_password()?;
     app.admit_login(client)?;
-    let (Ok(name), Ok(password)) = (Name::parse(&credentials.name), Password::parse(&credentials.password))
+    let (Some(name), Ok(password)) =
+        (LoginName::parse(&credentials.name), Password::parse(&credentials.password))
     else {
         return Err(app.impossible_login(client));
     };
     let device_name = name_of_device(credentials.device_name)?;
     // The right password of a disabled account counts as a wrong one, or the limits would tell them apart.
-    let account = app.store().await?.account(&name).await?.filter(|account| !account.is_disabled);
+    let account = name.account(&app).await?.filter(|account| !account.is_disabled);
     let hash = account.as_ref().map(|account| account.password.clone());
-    let is_right = app.verify(client, Target::Name(&name), password, hash).await?;
+    let is_right = app.verify(client, Target::Name(&name.target), password, hash).await?;
     let account = account.filter(|_| is_right).ok_or_else(Problem::wrong_login)?;
+    if name.address.is_some() {
+        tracing::info!(%client, account = account.name, "password accepted with the mail address");
+    }
     let user = account.user;
     let role = app.store().await?.rank(user).await?;
     let enrolment = app.check_factor(client, (user, role), credentials.otp, credentials.otp_setup).await?;

@@ -4,9 +4,11 @@ use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use serde::{Deserialize, Serialize};
 use throng_database::{Link, Unclaimed};
-use throng_mail::{Letter, Topic};
+use throng_mail::limits::TEST_TIME_MAX;
+use throng_mail::{Failure, Letter, Topic};
 use throng_runtime::unix_millis;
 use throng_wire::{Code, UserId};
+use tokio::time::timeout;
 use utoipa::ToSchema;
 
 use super::{Admin, Staff};
@@ -83,7 +85,17 @@ pub(super) async fn send_test_mail(
     let failed = |failure| {
         Problem::new(Code::CONFLICT, format!("The test has failed, because {}", mail.describe(&failure)))
     };
-    mail.send(&letter, &random_hex::<16>()?).await.map_err(failed)?;
+    let late = |_| {
+        Failure::Refused(format!(
+            "it has not answered within {} s, and may still deliver it",
+            TEST_TIME_MAX.as_secs()
+        ))
+    };
+    timeout(TEST_TIME_MAX, mail.send(&letter, &random_hex::<16>()?))
+        .await
+        .map_err(late)
+        .flatten()
+        .map_err(failed)?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -96,7 +108,7 @@ pub(super) struct QueuedClaims {
 
 /// Mail all unclaimed accounts a link with which to claim them
 ///
-/// Disabled accounts, and those without an address, get none. Each link works once, within a week, and replaces an earlier one.
+/// Disabled accounts, and those without an address, get none. Each link works once, within a week. Using it ends the earlier ones.
 #[utoipa::path(post, path = "/v1/admin/mail/claims", tag = "administration", responses(
     (status = 202, description = "The mails are queued.", body = QueuedClaims),
     (status = 422, description = "The server sends no mail.", body = Problem),
@@ -187,8 +199,15 @@ impl Staff {
                 "An invitation by mail is for one person. Leave out `uses`.",
             ));
         }
-        if store.reader_at(&address).await?.is_some() {
-            return Err(mail::address_is_taken());
+        if let Some(holder) = store.reader_at(&address).await? {
+            let advice = match holder.is_locked {
+                true => {
+                    "It is disabled. Enable it if it is the same person, or else give it another address."
+                }
+                false => "Send it a link of its own, as for a forgotten password.",
+            };
+            let sentence = format!("An account has this address already: @{}. {advice}", holder.name);
+            return Err(Problem::new(Code::CONFLICT, sentence));
         }
         let admin = store.people(&[self.user()]).await?.pop().map(|it| it.display_name);
         let letter = Letter { admin, ..Letter::new(Topic::Invitation, address.as_str(), language) };

@@ -25,7 +25,8 @@ pub(crate) struct MissedMessage {
     pub(crate) text: String,
 }
 
-/// Returns the unread messages of a period that may notify the user, the chats that have changed last at the top.
+/// Returns the unread messages of a period that may notify the user, the chats that have changed last at the top. It has one
+/// chat more than a summary shows, if there is one.
 pub(crate) async fn read(caller: &Caller, period_ms: RangeInclusive<u64>) -> Result<Vec<Missed>, Problem> {
     let entries = candidates(caller).await?;
     if entries.is_empty() {
@@ -42,7 +43,7 @@ pub(crate) async fn read(caller: &Caller, period_ms: RangeInclusive<u64>) -> Res
             Err(problem) if problem.is(Code::NOT_FOUND) => {} // the chat was deleted, or the user was removed
             Err(problem) => return Err(problem),
         }
-        if chats.len() == SUMMARY_CHATS_MAX {
+        if chats.len() > SUMMARY_CHATS_MAX {
             break;
         }
     }

@@ -3,16 +3,22 @@
 use std::time::{Duration, Instant};
 
 use throng_database::QueuedMail;
-use throng_mail::{Failure, Letter};
+use throng_database::limits::MAIL_LEASE;
+use throng_mail::limits::{ANSWER_TIME_MAX, SEND_TIME_MAX};
+use throng_mail::{Failure, Letter, Topic};
 use throng_runtime::confirmed_unix_millis;
 use tokio::time::{sleep, timeout};
 
 use super::requests;
 use crate::app::App;
 use crate::app::mail::{self, Job, Mail};
-use crate::limits::{JOB_POLL, MAIL_CHECK_EVERY, MAIL_CHECK_PAUSES, MAIL_PAUSES};
+use crate::limits::{JOB_POLL, JOB_TURN, MAIL_CHECK_EVERY, MAIL_CHECK_PAUSES, MAIL_PAUSES};
 use crate::problem::Problem;
 use crate::random::rng;
+
+// Otherwise, a second process would send a mail whose answer is late.
+const _: () =
+    assert!(JOB_TURN.as_secs() + SEND_TIME_MAX.as_secs() + ANSWER_TIME_MAX.as_secs() < MAIL_LEASE.as_secs());
 
 /// Sends the mails that are due, until the task is aborted. A process that cannot reach the server leaves them to the others.
 pub(crate) async fn run(app: &App) {
@@ -78,7 +84,9 @@ async fn prepare(
     loop {
         let job = mail.queue.open(&queued.sealed).and_then(|json| serde_json::from_slice(&json).ok());
         let (reader, language) = match job {
-            Some(Job::Letter { letter, id }) => return Ok(Some((letter, id))),
+            Some(Job::Letter { letter, id }) => {
+                return Ok((!has_ended_link(app, &letter).await?).then_some((letter, id)));
+            }
             Some(Job::Reset { address, language }) => {
                 (store.reader_at(&mail::address(&address)?).await?, language)
             }
@@ -100,5 +108,13 @@ async fn prepare(
         queued.expires_ms = expires_ms;
         queued.sealed = mail.seal(&Job::letter(letter)?)?;
         store.rewrite_mail(queued).await?;
+    }
+}
+
+/// Whether a letter's link was withdrawn or replaced while it waited, or its account was disabled.
+async fn has_ended_link(app: &App, letter: &Letter) -> Result<bool, Problem> {
+    match &letter.link {
+        Some(url) if letter.topic != Topic::NoPassword => Ok(app.find_link(url).await?.is_none()),
+        _ => Ok(false),
     }
 }

@@ -21,7 +21,7 @@ use crate::app::extract::Path;
 use crate::app::integrations::hash_of;
 use crate::app::mail::Mail;
 use crate::channels::missed::{self, Missed};
-use crate::limits::{JOB_TURN, SUMMARY_GAP, SUMMARY_MESSAGES_SHOWN, SUMMARY_RETRY};
+use crate::limits::{JOB_TURN, SUMMARY_CHATS_MAX, SUMMARY_GAP, SUMMARY_MESSAGES_SHOWN, SUMMARY_RETRY};
 use crate::people::preferences;
 use crate::problem::Problem;
 
@@ -62,7 +62,9 @@ async fn summarise(app: &Arc<App>, mail: &Mail, turn: &mut SummaryTurn) -> Resul
         Ok::<_, Problem>(chats)
     };
     let late = |_| Problem::new(Code::UNAVAILABLE, "The shards did not answer in time.");
-    let chats = timeout(JOB_TURN, reading).await.map_err(late)??;
+    let mut chats = timeout(JOB_TURN, reading).await.map_err(late)??;
+    let has_more_chats = chats.len() > SUMMARY_CHATS_MAX;
+    chats.truncate(SUMMARY_CHATS_MAX);
     let mut pause = delay;
     if !chats.is_empty()
         && let Some(letter) = app.letter_to(&reader, Topic::Summary, None).await?
@@ -77,6 +79,7 @@ async fn summarise(app: &Arc<App>, mail: &Mail, turn: &mut SummaryTurn) -> Resul
             link: Some(format!("{url}/#/unsubscribe/{code}")),
             one_click: Some(format!("{url}{}", UNSUBSCRIBE_PATH.replace("{code}", &code))),
             chats,
+            has_more_chats,
             ..letter
         };
         match mail.send(&letter, &id).await {

@@ -11,7 +11,7 @@ use throng_wire::{DeviceId, UserId};
 use super::ServerRole;
 use super::addresses::address_in;
 use super::parameters::sql;
-use crate::limits::LINKS_MAX;
+use crate::limits::{EARLIER_MAILED_LINKS, LINKS_MAX};
 use crate::pool::Transaction;
 use crate::{Store, confirmed_now, now, number, parsed};
 
@@ -98,8 +98,9 @@ macro_rules! of_valid {
 }
 
 impl Store {
-    /// Replaces the link that an account has for the same purpose. Returns `false` if there are too many for that purpose,
-    /// or if the creator was disabled or has lost the role meanwhile.
+    /// Replaces the link that an account has for the same purpose. Links into an account that went to the same address stay
+    /// until one is used, because mails arrive late and people open the first. Returns `false` if there are too many for that
+    /// purpose, or if the creator was disabled or has lost the role meanwhile.
     pub async fn add_link(&self, link: &Link) -> Result<bool, sqlx::Error> {
         let mut changes = self.0.begin().await?;
         let purpose = link.purpose as i64;
@@ -111,8 +112,13 @@ impl Store {
         }
         let old = "DELETE FROM links WHERE expires_ms <= $1 OR uses >= uses_max \
                    OR (login <> '' AND NOT EXISTS (SELECT 1 FROM logins WHERE device = links.login)) \
-                   OR (purpose > 1 AND purpose = $2 AND user_id = $3)";
-        sql!(old, confirmed_now(), purpose, link.user).execute(&mut *changes).await?;
+                   OR (purpose > 1 AND purpose = $2 AND user_id = $3 AND code_hash NOT IN \
+                   (SELECT code_hash FROM links WHERE purpose = $2 AND purpose IN (2, 5) AND user_id = $3 \
+                   AND address <> '' AND address = $4 ORDER BY expires_ms DESC LIMIT $5))";
+        let address = link.address.as_ref().map_or("", Address::as_str);
+        sql!(old, confirmed_now(), purpose, link.user, address, EARLIER_MAILED_LINKS)
+            .execute(&mut *changes)
+            .await?;
         let new = "INSERT INTO links (code_hash, purpose, creator, user_id, role, note, uses, uses_max, expires_ms, login, address) \
                    SELECT $1, $2, $3, $4, $5, $6, 0, $7, $8, $10, $11 WHERE ($2 > 1 AND $11 <> '') \
                    OR (SELECT COUNT(*) FROM links WHERE purpose = $2 AND (purpose <= 1 OR address = '')) < $9";
@@ -130,7 +136,7 @@ impl Store {
             expires_ms,
             LINKS_MAX,
             login,
-            link.address.as_ref().map_or("", Address::as_str)
+            address
         );
         let is_added = added.execute(&mut *changes).await?.rows_affected() == 1;
         changes.commit().await.map(|()| is_added)
