@@ -129,6 +129,27 @@ fn a_restore_repeats_later_erasures_and_holds_in_their_order() {
 }
 
 #[test]
+fn a_restore_erases_only_the_bots_that_were_erased_with_their_owner() {
+    let site = Site::new();
+    let node = site.start("lost");
+    let [mut lea, _] = ["lea", "hal"].map(|name| Person::log_in(&node, name));
+    let [kept, _] = ["kept", "gone"].map(|name| lea.must("POST", "/v1/bots", json!({"name": name})));
+    site.back_up(&node);
+    for words in [
+        &["user", "disable", "lea"][..],
+        &["user", "hand-over", "lea", "--to", "hal", "--only", text(&kept["id"])],
+        &["user", "erase", "lea", "--yes"],
+    ] {
+        assert_done(&node.operate(words), &[]);
+    }
+    lose(node);
+    assert_done(&site.restore("new", &[]), &["repeating 2 erasures"]);
+    let node = site.start("new");
+    assert_done(&node.operate(&["user", "show", "kept"]), &["\"enabled\""]);
+    assert_ne!(node.operate(&["user", "show", "gone"]).code, Some(0));
+}
+
+#[test]
 fn a_restore_that_cannot_read_the_ledger_waits_for_a_confirmation() {
     let site = Site::new();
     let node = site.start("lost");

@@ -139,11 +139,14 @@ pub(super) fn handover(node: &Node, alice: &mut Person) {
 
     let printed = user(node, &["hand-over", "lea", "--to", "hal", "--only", id_of(&group)]);
     assert!(printed.ends_with("handed over to hal\n") && printed.lines().count() == 1, "{printed}");
+    let roles = |hal: &mut Person| column(&hal.get(&format!("{group}/members"))["members"], "/role");
+    assert_eq!(roles(&mut hal), json!(["member", "owner", "member", "member"]));
     let results = alice.must("POST", path, to("hal"))["results"].take();
     assert_eq!(column(&results, "/outcome"), json!(["done", "done"]));
     assert_eq!(user(node, &["belongings", "lea"]), "");
-    let members = hal.get(&format!("{group}/members"))["members"].take();
-    assert_eq!([&members[0]["role"], &members[1]["role"]], ["member", "owner"]);
+    // Removing her would take the bot along, so she has left its group, and no other.
+    assert_eq!(roles(&mut hal), json!(["owner", "member", "member"]));
+    assert!(hal.get(&format!("{shared}/members")).to_string().contains(&lea.id));
     assert_eq!(hal.get(&format!("{group}/hooks"))["hooks"][0]["creator"], hal.id);
     assert_eq!(alice.get("/v1/admin/people/pager")["owner"], "hal");
     let log = user(node, &["log"]);
@@ -174,6 +177,7 @@ fn a_former_member_inherits_nothing_and_only_the_operator_gives_away_the_chats_o
         let printed = user(node, &["hand-over", "lea", "--to", "alice", "--with-private-chats"]);
         assert_eq!(printed.matches("not handed over").count(), 2, "{printed}");
         assert!(hal.get(&format!("{group}/events")).to_string().contains("a new owner, `@alice`"));
+        assert!(hal.get(&format!("{group}/members")).to_string().contains(&lea.id), "she still owns it");
     });
 }
 

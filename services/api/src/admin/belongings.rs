@@ -121,7 +121,11 @@ pub(super) async fn of(app: &App, leaver: UserId) -> Result<Vec<Belonging>, Prob
 }
 
 /// Returns a group if the leaver owns it, and no person who can log in does.
-async fn stranded(app: &App, leaver: UserId, channel: ChannelId) -> Result<Option<Belonging>, Problem> {
+pub(super) async fn stranded(
+    app: &App,
+    leaver: UserId,
+    channel: ChannelId,
+) -> Result<Option<Belonging>, Problem> {
     let Some(group) = membership(app, leaver, channel).await?.filter(|it| it.role == Role::Owner) else {
         return Ok(None);
     };

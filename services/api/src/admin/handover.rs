@@ -5,11 +5,11 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use throng_api_core::Bearer;
 use throng_database::{ACCOUNTS_TENANT, Person};
-use throng_wire::frame::{ChannelClass, Measure, Memberships, Moderate, Role};
+use throng_wire::frame::{ChannelClass, Leave, Measure, Memberships, Moderate, Role};
 use throng_wire::{ChannelId, Code, UserId};
 use utoipa::ToSchema;
 
-use super::belongings::{self, Belonging, Thing, account, membership};
+use super::belongings::{self, Belonging, Thing, account, membership, stranded};
 use super::notices::notify;
 use super::{Admin, Staff};
 use crate::app::caller::Caller;
@@ -62,7 +62,8 @@ enum HandoverOutcome {
 /// Hand over the groups, webhooks and bots of a disabled person
 ///
 /// A group or a webhook goes only to a member of the group, and a bot only to someone who is in all its private chats. The rest
-/// stays as it is, and can go to someone else. The paths of webhooks and the keys of bots keep working.
+/// stays as it is, and can go to someone else. The paths of webhooks and the keys of bots keep working. The disabled person
+/// leaves the groups of a bot that has a new owner.
 #[utoipa::path(post, path = "/v1/admin/people/{person}/handover", tag = "administration", responses(
     (status = 200, description = "The outcome for each belonging.", body = Handover),
     (status = 404, description = "There is no such account or belonging.", body = Problem),
@@ -124,7 +125,27 @@ impl Transfer {
                 tracing::warn!(?problem, "the new owner was not notified of a handover");
             }
         }
+        self.leave_groups_of_bots().await?;
         Ok(Handover { results })
+    }
+
+    /// A bot keeps its id, so whoever removed the leaver from a group would remove it too (SPEC W-MOD-8). Leaving does not. The
+    /// only owner of a group cannot be removed, and leaves when the group is handed over.
+    async fn leave_groups_of_bots(&self) -> Result<(), Problem> {
+        let app = &self.admin.app;
+        let user = self.leaver.user;
+        for bot in app.store().await?.former_bots(user).await? {
+            for channel in app.ask(account(bot), Memberships).await?.channels {
+                if !channel.is_direct()
+                    && membership(app, bot, channel).await?.is_some()
+                    && membership(app, user, channel).await?.is_some()
+                    && stranded(app, user, channel).await?.is_none()
+                {
+                    app.ask(account(user), Leave { channel, user }).await?;
+                }
+            }
+        }
+        Ok(())
     }
 
     /// The members see both changes of roles. The leaver becomes a member, because no one could remove an owner.

@@ -41,9 +41,20 @@ impl Store {
     pub async fn begin_erasure(&self, actor: UserId, user: UserId, epoch: Epoch) -> Result<(), sqlx::Error> {
         let is_own = actor == user;
         let mut changes = self.0.begin().await?;
-        erase_account(&mut changes, user, is_own, epoch).await?;
-        let action = LedgerAction::Erase { of: (ACCOUNTS_TENANT, user), is_own };
-        ledgers::queue(action, epoch).execute(&mut *changes).await?;
+        erase_account(&mut changes, user, is_own).await?;
+        let (first, last) = ids_of(user);
+        let programs = "SELECT user_id FROM accounts WHERE owner = $1 OR (user_id BETWEEN $2 AND $3 AND owner = '#' || $1)";
+        let programs = sql!(programs, user, first, last).fetch_all(&mut *changes).await?;
+        let job = "INSERT INTO erasures (tenant, user_id, stage, scan, epoch, due_ms) \
+                   SELECT 0, user_id, 0, '', $2, 0 FROM accounts WHERE user_id = $1 \
+                   ON CONFLICT (tenant, user_id) DO UPDATE SET stage = 0, due_ms = 0 WHERE erasures.stage = 2";
+        let programs: Vec<UserId> = programs.iter().map(|row| parsed(row, 0)).collect::<Result<_, _>>()?;
+        // Each program has its own entry, because a backup does not know which ones were handed over after it.
+        for erased in [user].into_iter().chain(programs) {
+            sql!(job, erased, epoch).execute(&mut *changes).await?;
+            let action = LedgerAction::Erase { of: (ACCOUNTS_TENANT, erased), is_own };
+            ledgers::queue(action, epoch).execute(&mut *changes).await?;
+        }
         changes.commit().await
     }
 
@@ -80,7 +91,7 @@ impl Store {
         }
         let mut changes = self.0.begin().await?;
         if tenant == ACCOUNTS_TENANT {
-            erase_account(&mut changes, user, is_own, epoch).await?;
+            erase_account(&mut changes, user, is_own).await?;
         }
         delete_user_rows(&mut changes, of).await?;
         let job = "INSERT INTO erasures (tenant, user_id, stage, scan, epoch, due_ms) VALUES ($1, $2, 0, '', $3, 0) \
@@ -241,24 +252,20 @@ async fn delete_user_rows(
 }
 
 /// The changes with which the erasure of an account begins. No one gets rid of a report by erasing their own account.
-async fn erase_account(
-    changes: &mut Transaction,
-    user: UserId,
-    is_own: bool,
-    epoch: Epoch,
-) -> Result<(), sqlx::Error> {
+async fn erase_account(changes: &mut Transaction, user: UserId, is_own: bool) -> Result<(), sqlx::Error> {
     anonymize(changes, user).await?;
-    let jobs = "INSERT INTO erasures (tenant, user_id, stage, scan, epoch, due_ms) SELECT 0, user_id, 0, '', $2, 0 FROM accounts \
-                WHERE user_id = $1 OR owner = $1 OR (user_id BETWEEN $3 AND $4 AND owner = '#' || $1) \
-                ON CONFLICT (tenant, user_id) DO UPDATE SET stage = 0, due_ms = 0 WHERE erasures.stage = 2";
-    let (first, last) = if user.is_program() { (user, user) } else { user.person().ids() };
-    sql!(jobs, user, epoch, first, last).execute(&mut **changes).await?;
+    let (first, last) = ids_of(user);
     if !is_own {
         sql!("DELETE FROM reports WHERE queue = -1 AND user_id BETWEEN $1 AND $2", first, last)
             .execute(&mut **changes)
             .await?;
     }
     Ok(())
+}
+
+/// Returns the first and the last id that a user and the programs that they have made can have.
+fn ids_of(user: UserId) -> (UserId, UserId) {
+    if user.is_program() { (user, user) } else { user.person().ids() }
 }
 
 /// The row stays, so that apps have a name to show for the member.

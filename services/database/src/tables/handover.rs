@@ -4,7 +4,7 @@ use throng_wire::UserId;
 
 use super::bots::lock;
 use super::parameters::sql;
-use crate::Store;
+use crate::{Store, parsed};
 
 impl Store {
     /// Whether an account is that of a person who is neither disabled nor a guest.
@@ -30,7 +30,15 @@ impl Store {
         changes.commit().await.map(|()| is_changed)
     }
 
-    /// Does the same for an incoming webhook.
+    /// Returns the bots that a person has made, and that someone else owns now.
+    pub async fn former_bots(&self, maker: UserId) -> Result<Vec<UserId>, sqlx::Error> {
+        let (first, last) = maker.person().ids();
+        let bots = "SELECT user_id FROM accounts WHERE user_id BETWEEN $2 AND $3 AND owner NOT IN ('', $1) \
+                    AND owner NOT LIKE '#%' AND disabled_ms = 0";
+        sql!(bots, maker, first, last).fetch_all(&self.0).await?.iter().map(|row| parsed(row, 0)).collect()
+    }
+
+    /// Gives an incoming webhook another owner, like [`Self::hand_over_bot`].
     pub async fn hand_over_hook(
         &self,
         hook: UserId,
