@@ -1,4 +1,4 @@
-//! What a person types to log in: their name, or their mail address. An import may have given them a name that they do not know.
+//! The name or the mail address with which a person logs in. An import may have given them a name that they do not know.
 
 use throng_api_core::{Address, Name};
 use throng_database::Account;

@@ -204,7 +204,7 @@ impl Staff {
                 true => {
                     "It is disabled. Enable it if it is the same person, or else give it another address."
                 }
-                false => "Send it a link of its own, as for a forgotten password.",
+                false => "Send its owner a reset link instead.",
             };
             let sentence = format!("An account has this address already: @{}. {advice}", holder.name);
             return Err(Problem::new(Code::CONFLICT, sentence));
