@@ -179,6 +179,8 @@ export interface ChannelInfo extends ChannelFlags {
   /** The settings of a group, which may be empty. They need the option `lists`, and are missing until they are loaded. */
   readonly name?: string;
   readonly avatar?: string;
+  /** Whether the setting `archived` is on, unlike the user's own flag `isArchived`. It needs the option `lists` too. */
+  readonly isArchivedForAll?: boolean;
   /** Up to six members of a group whose `name` is empty. */
   readonly firstMembers?: readonly UserId[];
   /** Number of the newest event. */
@@ -308,8 +310,14 @@ export interface SendOptions {
   replyTo?: number | undefined;
   /** Data next to the body that servers may read: ids from 64 to 65,535, at most 1,024 bytes in total. */
   attributes?: ReadonlyMap<number, Uint8Array>;
-  /** The people whom the message mentions, up to 50. They can be notified of it even if the channel is not. */
-  mentions?: readonly UserId[] | "everyone";
+  /**
+   * The people whom the message mentions, up to 50. They can be notified of it even if the channel is not.
+   *
+   * `"here"`, alone or among the ids, stands for the members who are online when the message leaves. It needs the right
+   * to mention everyone, and a reply needs `alsoInChat`. The message is rejected with `limit` if the channel has more
+   * than 1,000 members, or more than 200 are online (50 in an encrypted channel).
+   */
+  mentions?: readonly UserId[] | "everyone" | "here";
   /** More of them by their usernames, if their ids are not known. The message waits for `findUser` of `connect`. */
   mentionNames?: readonly string[] | undefined;
   /** The first message of the thread that the message belongs to. It must not belong to a thread itself. */
@@ -527,6 +535,15 @@ export interface ChannelSettings {
   readonly slowMode: number;
   /** People who join can read only the events from their joining on. It does not affect present members. */
   readonly hideHistory: boolean;
+  /** No one can write, edit, react, pin or call until it is set to false. This and the next two may be missing. */
+  readonly archived?: boolean;
+  /** An owner sets it to give a private group the class `open`, for good. Not for encrypted groups. */
+  readonly open?: boolean;
+  /**
+   * People who join can read from this event on; with 0, everything. For owners. A change that has `open` without it
+   * sets it to its own event, so that earlier messages stay hidden.
+   */
+  readonly historyFrom?: number;
 }
 
 export interface OwnRole {
@@ -604,6 +621,10 @@ export interface Profile {
   readonly role?: "member" | "moderator" | "admin";
   /** True in the answer of `me` if the account logs in through OpenID Connect, and has no password. */
   readonly oidc?: boolean;
+  /** True in the answer of `me` if the server makes previews of links. See `linkPreview`. */
+  readonly linkPreviews?: boolean;
+  /** In the answer of `me`: the address of a service for meetings, if the server has one. A room is a path below it. */
+  readonly meetingUrl?: string;
   /** Set after a login if the provider has only suggested `name`. Ask the person, and call `rename`. */
   readonly mayRename?: boolean;
 }

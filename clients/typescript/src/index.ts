@@ -17,6 +17,8 @@ export {
   copyFiles,
   eventAt,
   isSilent,
+  type LinkPreview,
+  linkPreview,
   mentionedIn,
   mentioning,
   messageAt,

@@ -86,7 +86,9 @@ export interface Profile {
   guest?: boolean | null;
   guest_until?: number | null;
   id: string;
+  link_previews?: boolean | null;
   may_rename?: boolean | null;
+  meeting_url?: string | null;
   name: string;
   oidc?: boolean | null;
   owner?: string | null;

@@ -131,7 +131,8 @@ scenario("a new device has the archive, and a changed key holds sends until it i
   Scene.play(async (scene) => {
     const [alice, old] = [await scene.setUp("alice"), await scene.setUp("bob")];
     const group = alice.watch((await alice.keys.create([old.id])).id);
-    await group.send("long ".repeat(12_000));
+    await group.send("long ".repeat(12_000), { mentions: "here" });
+    await until(() => old.client.channel(group.id).info.snapshot.mentions === 1);
     await old.client.channel(group.id).send("archived");
     await old.keys.archive();
     await old.client.close();

@@ -8,7 +8,7 @@ import { ClientView } from "../src/client/client.js";
 import { numbersIn } from "../src/engine/changes.js";
 import { Order } from "../src/engine/order.js";
 import { Code, RuleNo } from "../src/wire/codes.js";
-import { Attribute, Kind, Scope } from "../src/wire/values.js";
+import { Attribute, HERE_ATTRIBUTE, Kind, Scope } from "../src/wire/values.js";
 import { Disk } from "./support/memory.js";
 import { FakeServer, userOf } from "./support/server.js";
 import { until } from "./support/until.js";
@@ -50,6 +50,37 @@ test("a message with mentions is kept at once, in its order, and finds its peopl
   await until(() => texts().length === 2);
   assert.deepEqual(texts(), ["first", "second"]);
   assert.deepEqual(numbersIn(messages()[0]!.attributes, Attribute.Mentions), [2, 3]);
+});
+
+test('"here" mentions those who are online, and is rejected if they are too many', async () => {
+  const { server, start, messages, texts } = stage();
+  const crowd = Array.from({ length: 201 }, (_, at) => userOf(`user${at}`));
+  const hall = server.make("2".repeat(32), "group", [userOf("alice"), ...crowd]);
+  let online = ["alice", "carol"].map(userOf);
+  server.intercept = (frame, session) => {
+    if (frame.name !== "ONLINE") return;
+    const stateOf = (user: string) =>
+      ({ status: online.includes(user) ? "online" : "offline", lastActiveAt: 0 }) as const;
+    session.send("ONLINE_LIST", { request: frame.request, states: frame.users.map(stateOf) });
+    return true;
+  };
+  const { client, chat } = start();
+  await chat.send("lunch?", { mentions: "here" });
+  await chat.send("and bob", { mentions: ["here", userOf("bob")] });
+  assert.deepEqual(texts(), ["lunch?", "and bob"]);
+  assert.deepEqual(
+    messages().map(({ attributes }) => [attributes.has(HERE_ATTRIBUTE), numbersIn(attributes, Attribute.Mentions)]),
+    [
+      [true, [3]],
+      [true, [2, 3]],
+    ],
+  );
+
+  online = crowd;
+  const large = client.channel(hall.id);
+  const [refused, next] = await Promise.all([large.send("all?", { mentions: "here" }), large.send("next")]);
+  assert.match(refused.outcome === "rejected" ? refused.error.message : "", /^limit: "here" .* 200 .*mention everyone/);
+  assert.equal(next.outcome, "stored");
 });
 
 test("a message is withdrawn only if no attempt can have stored it (W-PUB-13)", async () => {

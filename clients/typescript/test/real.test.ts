@@ -272,28 +272,39 @@ scenario("a chat that the user cannot read shows what to change", skip, async ()
   await until(() => ours.events.snapshot.events.length && !ours.events.snapshot.error);
 });
 
-scenario("a new device names senders who have left, and shows no hidden history", skip, async () => {
-  const [nina, omar] = [start("nina", 31), start("omar", 32)];
-  const [omarId, piaId] = [await userId("throng", "omar"), await userId("throng", "pia")];
-  const group = await nina.create([omarId]);
-  await group.send("secret");
-  await group.configure({ hideHistory: true });
-  await group.add(piaId);
-  await omar.channel(group.id).send("goodbye");
-  await group.remove(omarId);
-  for (let count = 0; count < 60; count++) await group.send("he is gone");
-  const ours = start("pia", 33).channel(group.id);
-  assert.equal((await ours.settings()).hideHistory, true);
-  const [first] = (await ours.history({ after: 0 })).filter(({ kind }) => kind === "message");
-  assert.deepEqual([first!.text, first!.sender], ["goodbye", omarId]);
+scenario(
+  "a new device names senders who have left, and shows no hidden history until the owner does",
+  skip,
+  async () => {
+    const [nina, omar] = [start("nina", 31), start("omar", 32)];
+    const [omarId, piaId] = [await userId("throng", "omar"), await userId("throng", "pia")];
+    const group = await nina.create([omarId]);
+    await group.send("secret");
+    await group.configure({ hideHistory: true });
+    await group.add(piaId);
+    await omar.channel(group.id).send("goodbye");
+    await group.remove(omarId);
+    for (let count = 0; count < 60; count++) await group.send("he is gone");
+    const ours = start("pia", 33).channel(group.id);
+    assert.equal((await ours.settings()).hideHistory, true);
+    const [first] = (await ours.history({ after: 0 })).filter(({ kind }) => kind === "message");
+    assert.deepEqual([first!.text, first!.sender], ["goodbye", omarId]);
 
-  const other = start("pia", 34).channel(group.id);
-  other.events.subscribe(() => {});
-  await until(() => !other.events.snapshot.loading);
-  while (await other.older());
-  await until(() => other.events.snapshot.events.some(({ sender }) => sender === omarId));
-  assert.equal(texts(other)[0], "goodbye");
-});
+    const other = start("pia", 34).channel(group.id);
+    other.events.subscribe(() => {});
+    await until(() => !other.events.snapshot.loading);
+    while (await other.older());
+    await until(() => other.events.snapshot.events.some(({ sender }) => sender === omarId));
+    assert.equal(texts(other)[0], "goodbye");
+
+    await group.configure({ open: true, hideHistory: false, historyFrom: 0 });
+    const newcomer = await start("quentin", 35).join(group.id);
+    assert.ok((await newcomer.history({ after: 0 })).some(({ text }) => text === "secret"));
+    await group.setRole(piaId, "admin");
+    await ours.configure({ ...(await ours.settings()), archived: true }); // an admin may repeat what only owners change
+    assert.equal((await group.send("too late")).outcome, "rejected");
+  },
+);
 
 scenario("typing and presence reach the other person", skip, async () => {
   const [ivan, judy] = [start("ivan", 12), start("judy", 13)];

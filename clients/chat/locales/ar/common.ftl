@@ -214,7 +214,6 @@ count-days =
        *[other] { $count } يوم
     }
 seconds-s = { $seconds } ث
-session-everyone-here = الجميع هنا
 others = آخرون
 only-you = أنت فقط
 find-chats-people-messages = ابحث عن دردشات وأشخاص ورسائل
@@ -266,3 +265,5 @@ names-are-typing =
 not-loaded-trying-again = لم تُحمَّل. جارٍ إعادة المحاولة…
 not-loaded-while-offline = لا تُحمَّل دون اتصال
 worker-call = مكالمة
+session-all-members = جميع الأعضاء
+session-members-online = الأعضاء المتصلون

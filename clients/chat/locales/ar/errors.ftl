@@ -53,3 +53,4 @@ error-not-password = هذه ليست كلمة مرورك.
 error-earlier-messages-here-must = يجب أولًا إرسال رسائلك السابقة هنا أو سحبها.
 error-what-answers-deleted-files = حُذفت الرسالة التي ترد عليها، أو انتهت صلاحية الملفات.
 error-something-went-wrong-reload = حدث خطأ ما. أعد تحميل الصفحة وحاول مجددًا.
+error-too-many-for-here = عدد الأشخاص في هذه المجموعة أكبر من أن تُستخدم ⁦@here⁩. اكتب ⁦@everyone⁩ بدلًا منها.

@@ -164,3 +164,23 @@ event-removed-names =
         [you] قمت بإزالة { $names }
        *[other] قام { $actor } بإزالة { $names }
     }
+event-archived-group =
+    { $by ->
+        [you] أرشفت هذه المجموعة لدى الجميع
+       *[other] أرشف { $actor } هذه المجموعة لدى الجميع
+    }
+event-restored-group =
+    { $by ->
+        [you] استعدت هذه المجموعة
+       *[other] استعاد { $actor } هذه المجموعة
+    }
+event-opened-group =
+    { $by ->
+        [you] جعلت هذه المجموعة مفتوحة، دون رسائلها السابقة
+       *[other] جعل { $actor } هذه المجموعة مفتوحة، دون رسائلها السابقة
+    }
+event-opened-group-history =
+    { $by ->
+        [you] جعلت هذه المجموعة مفتوحة، مع رسائلها السابقة
+       *[other] جعل { $actor } هذه المجموعة مفتوحة، مع رسائلها السابقة
+    }

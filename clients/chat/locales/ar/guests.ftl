@@ -18,3 +18,4 @@ guest-log-made = جعل { $person } ضيفًا
 guest-log-made-until = جعل { $person } ضيفًا حتى { $time }
 guest-log-colleague = جعل { $person } زميلًا
 guest-log-admitted = قبِل { $person } ضيفًا
+guest-log-name-taken = جرّب شخص لديه رابط الضيوف الخاص بهذا المشرف اسمًا مستخدمًا

@@ -170,7 +170,6 @@ count-days =
        *[other] { $count } Tage
     }
 seconds-s = { $seconds } s
-session-everyone-here = Alle hier
 others = weitere
 only-you = Nur du
 find-chats-people-messages = Chats, Personen, Nachrichten suchen
@@ -218,3 +217,5 @@ names-are-typing =
 not-loaded-trying-again = Nicht geladen. Neuer Versuch…
 not-loaded-while-offline = Offline nicht geladen
 worker-call = Anruf
+session-all-members = Alle Mitglieder
+session-members-online = Mitglieder, die online sind

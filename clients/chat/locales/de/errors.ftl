@@ -53,3 +53,4 @@ error-not-password = Das ist nicht dein Passwort.
 error-earlier-messages-here-must = Deine früheren Nachrichten hier müssen zuerst gesendet oder zurückgezogen werden.
 error-what-answers-deleted-files = Die beantwortete Nachricht wurde gelöscht, oder die Dateien sind abgelaufen.
 error-something-went-wrong-reload = Etwas ist schiefgelaufen. Lade die Seite neu und versuche es erneut.
+error-too-many-for-here = Diese Gruppe hat zu viele Personen für @here. Schreibe stattdessen @everyone.

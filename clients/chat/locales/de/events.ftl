@@ -148,3 +148,23 @@ event-removed-names =
         [you] Du hast { $names } entfernt
        *[other] { $actor } hat { $names } entfernt
     }
+event-archived-group =
+    { $by ->
+        [you] Du hast diese Gruppe für alle archiviert
+       *[other] { $actor } hat diese Gruppe für alle archiviert
+    }
+event-restored-group =
+    { $by ->
+        [you] Du hast diese Gruppe wiederhergestellt
+       *[other] { $actor } hat diese Gruppe wiederhergestellt
+    }
+event-opened-group =
+    { $by ->
+        [you] Du hast diese Gruppe geöffnet, ohne ihre früheren Nachrichten
+       *[other] { $actor } hat diese Gruppe geöffnet, ohne ihre früheren Nachrichten
+    }
+event-opened-group-history =
+    { $by ->
+        [you] Du hast diese Gruppe geöffnet, mit ihren früheren Nachrichten
+       *[other] { $actor } hat diese Gruppe geöffnet, mit ihren früheren Nachrichten
+    }

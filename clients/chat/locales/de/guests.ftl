@@ -18,3 +18,4 @@ guest-log-made = Hat { $person } zum Gast gemacht
 guest-log-made-until = Hat { $person } bis { $time } zum Gast gemacht
 guest-log-colleague = Hat { $person } zum Teammitglied gemacht
 guest-log-admitted = Hat { $person } als Gast aufgenommen
+guest-log-name-taken = Jemand mit dem Gästelink dieses Admins hat einen vergebenen Namen versucht

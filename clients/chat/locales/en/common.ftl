@@ -171,7 +171,6 @@ count-days =
        *[other] { $count } days
     }
 seconds-s = { $seconds } s
-session-everyone-here = Everyone here
 others = others
 only-you = Only you
 find-chats-people-messages = Find chats, people and messages
@@ -219,3 +218,5 @@ names-are-typing =
 not-loaded-trying-again = Not loaded. Trying again…
 not-loaded-while-offline = Not loaded while you are offline
 worker-call = Call
+session-all-members = All members
+session-members-online = Members who are online

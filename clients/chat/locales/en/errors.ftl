@@ -53,3 +53,4 @@ error-not-password = That is not your password.
 error-earlier-messages-here-must = Your earlier messages here must be sent or withdrawn first.
 error-what-answers-deleted-files = What it answers was deleted, or its files have expired.
 error-something-went-wrong-reload = Something went wrong. Reload the page and try again.
+error-too-many-for-here = This group has too many people for @here. Write @everyone instead.

@@ -151,3 +151,23 @@ event-removed-names =
         [you] You removed { $names }
        *[other] { $actor } removed { $names }
     }
+event-archived-group =
+    { $by ->
+        [you] You archived this group for everyone
+       *[other] { $actor } archived this group for everyone
+    }
+event-restored-group =
+    { $by ->
+        [you] You restored this group
+       *[other] { $actor } restored this group
+    }
+event-opened-group =
+    { $by ->
+        [you] You made this group open, without its earlier messages
+       *[other] { $actor } made this group open, without its earlier messages
+    }
+event-opened-group-history =
+    { $by ->
+        [you] You made this group open, with its earlier messages
+       *[other] { $actor } made this group open, with its earlier messages
+    }

@@ -18,3 +18,4 @@ guest-log-made = Made { $person } a guest
 guest-log-made-until = Made { $person } a guest until { $time }
 guest-log-colleague = Made { $person } a colleague
 guest-log-admitted = Admitted { $person } as a guest
+guest-log-name-taken = Someone with this admin’s link for guests tried a name that is taken

@@ -170,7 +170,6 @@ count-days =
        *[other] { $count } días
     }
 seconds-s = { $seconds } s
-session-everyone-here = Todos los de aquí
 others = otros
 only-you = Solo tú
 find-chats-people-messages = Buscar chats, personas y mensajes
@@ -218,3 +217,5 @@ names-are-typing =
 not-loaded-trying-again = No se ha cargado. Reintentando…
 not-loaded-while-offline = No se carga sin conexión
 worker-call = Llamada
+session-all-members = Todos los miembros
+session-members-online = Miembros en línea

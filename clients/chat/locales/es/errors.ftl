@@ -53,3 +53,4 @@ error-not-password = Esa no es tu contraseña.
 error-earlier-messages-here-must = Antes hay que enviar o retirar tus mensajes anteriores de este chat.
 error-what-answers-deleted-files = El mensaje al que responde se ha eliminado, o sus archivos han caducado.
 error-something-went-wrong-reload = Algo ha salido mal. Recarga la página y vuelve a intentarlo.
+error-too-many-for-here = Este grupo tiene demasiadas personas para @here. Escribe @everyone en su lugar.

@@ -148,3 +148,23 @@ event-removed-names =
         [you] Has quitado a { $names }
        *[other] { $actor } ha quitado a { $names }
     }
+event-archived-group =
+    { $by ->
+        [you] Has archivado este grupo para todos
+       *[other] { $actor } ha archivado este grupo para todos
+    }
+event-restored-group =
+    { $by ->
+        [you] Has restaurado este grupo
+       *[other] { $actor } ha restaurado este grupo
+    }
+event-opened-group =
+    { $by ->
+        [you] Has abierto este grupo, sin sus mensajes anteriores
+       *[other] { $actor } ha abierto este grupo, sin sus mensajes anteriores
+    }
+event-opened-group-history =
+    { $by ->
+        [you] Has abierto este grupo, con sus mensajes anteriores
+       *[other] { $actor } ha abierto este grupo, con sus mensajes anteriores
+    }

@@ -18,3 +18,4 @@ guest-log-made = Convirtió a { $person } en invitado
 guest-log-made-until = Convirtió a { $person } en invitado hasta el { $time }
 guest-log-colleague = Convirtió a { $person } en colega
 guest-log-admitted = Admitió a { $person } como invitado
+guest-log-name-taken = Alguien con el enlace para invitados de este administrador probó un nombre ya en uso

@@ -170,7 +170,6 @@ count-days =
        *[other] { $count } jours
     }
 seconds-s = { $seconds } s
-session-everyone-here = Tout le monde ici
 others = d’autres
 only-you = Vous uniquement
 find-chats-people-messages = Discussions, personnes, messages
@@ -218,3 +217,5 @@ names-are-typing =
 not-loaded-trying-again = Non chargé. Nouvel essai…
 not-loaded-while-offline = Non chargé hors ligne
 worker-call = Appel
+session-all-members = Tous les membres
+session-members-online = Membres en ligne

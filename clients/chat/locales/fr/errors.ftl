@@ -53,3 +53,4 @@ error-not-password = Ce n’est pas votre mot de passe.
 error-earlier-messages-here-must = Vos messages précédents ici doivent d’abord être envoyés ou retirés.
 error-what-answers-deleted-files = Le message auquel il répond a été supprimé, ou ses fichiers ont expiré.
 error-something-went-wrong-reload = Une erreur s’est produite. Rechargez la page et réessayez.
+error-too-many-for-here = Ce groupe compte trop de personnes pour @here. Écrivez plutôt @everyone.

@@ -148,3 +148,23 @@ event-removed-names =
         [you] Vous avez retiré { $names }
        *[other] { $actor } a retiré { $names }
     }
+event-archived-group =
+    { $by ->
+        [you] Vous avez archivé ce groupe pour tout le monde
+       *[other] { $actor } a archivé ce groupe pour tout le monde
+    }
+event-restored-group =
+    { $by ->
+        [you] Vous avez restauré ce groupe
+       *[other] { $actor } a restauré ce groupe
+    }
+event-opened-group =
+    { $by ->
+        [you] Vous avez ouvert ce groupe, sans ses anciens messages
+       *[other] { $actor } a ouvert ce groupe, sans ses anciens messages
+    }
+event-opened-group-history =
+    { $by ->
+        [you] Vous avez ouvert ce groupe, avec ses anciens messages
+       *[other] { $actor } a ouvert ce groupe, avec ses anciens messages
+    }

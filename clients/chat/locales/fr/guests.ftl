@@ -18,3 +18,4 @@ guest-log-made = A fait de { $person } un invité
 guest-log-made-until = A fait de { $person } un invité jusqu’au { $time }
 guest-log-colleague = A fait de { $person } un collègue
 guest-log-admitted = A admis { $person } en tant qu’invité
+guest-log-name-taken = Une personne munie du lien pour invités de cet administrateur a essayé un nom déjà pris

@@ -53,3 +53,4 @@ error-not-password = パスワードが違います。
 error-earlier-messages-here-must = 先に、このチャットの以前のメッセージを送信するか取り消してください。
 error-what-answers-deleted-files = 返信先が削除されたか、ファイルの期限が切れました。
 error-something-went-wrong-reload = 問題が発生しました。ページを再読み込みして、もう一度お試しください。
+error-too-many-for-here = このグループは人数が多いため @here を使えません。代わりに @everyone と書いてください。

@@ -48,3 +48,7 @@ event-actor-added-you = { $actor }があなたを追加しました
 event-actor-removed-you = { $actor }があなたを外しました
 event-added-names = { $actor }が{ $names }を追加しました
 event-removed-names = { $actor }が{ $names }を外しました
+event-archived-group = { $actor }がこのグループを全員に対してアーカイブしました
+event-restored-group = { $actor }がこのグループを復元しました
+event-opened-group = { $actor }が以前のメッセージを除いてこのグループを公開しました
+event-opened-group-history = { $actor }が以前のメッセージも含めてこのグループを公開しました

@@ -18,3 +18,4 @@ guest-log-made = { $person }をゲストにしました
 guest-log-made-until = { $person }を{ $time }までゲストにしました
 guest-log-colleague = { $person }を同僚にしました
 guest-log-admitted = { $person }をゲストとして受け入れました
+guest-log-name-taken = この管理者のゲスト用リンクを持つ人が、使用済みの名前を試しました

@@ -8,6 +8,7 @@ import { Icon } from "../ui/icons.tsx";
 import { Self } from "../ui/self.tsx";
 import styles from "./admin.css" with { type: "text" };
 import { DefaultGroups } from "./default-groups.tsx";
+import { Features } from "./features.tsx";
 import { Invitations } from "./invitations.tsx";
 import { Log } from "./log.tsx";
 import { Mail } from "./mail.tsx";
@@ -27,6 +28,7 @@ const PARTS = [
   ["storage", t("storage")],
   ["invitations", t("invitations")],
   ["mail", t("mail")],
+  ["features", t("links-and-meetings")],
   ["log", t("audit-log")],
 ];
 
@@ -88,6 +90,7 @@ export function AdminPage({ part: wanted }: { part: string }) {
               </div>
             )}
             {part === "mail" && <Mail />}
+            {part === "features" && <Features />}
             {part === "log" && <Log />}
           </div>
         ) : (

@@ -18,6 +18,8 @@ export { FarQuote } from "../conversation/far-quote.tsx";
 export { formerOwner } from "../conversation/former-names.ts";
 export { Forward } from "../conversation/forward.tsx";
 export { GoToDate } from "../conversation/go-to-date.tsx";
+export { GroupLink, groupChoices, seekGroups } from "../conversation/group-link.tsx";
+export { LinkCard } from "../conversation/link-card.tsx";
 export { NotAvailable } from "../conversation/not-available.tsx";
 export { NotifyOffer } from "../conversation/notify-offer.tsx";
 export { BlockNotice } from "../conversation/peer.tsx";
@@ -28,6 +30,7 @@ export { endKeys, KeyDialogs, KeyNotice, Unreadable, VerifyButton } from "../enc
 export { Attached, PhotoSweep, Recorder, UploadTray, uploadsOf } from "../files/index.ts";
 export { Card, ColleaguesPage, DirectoryPage, Found, Invited, InvitedBy, keepFresh } from "../finding/index.ts";
 export { Join } from "../finding/join.tsx";
+export { ArchivedBar } from "../groups/archive.tsx";
 export { Members } from "../groups/members.tsx";
 export { NewChat } from "../groups/new-chat.tsx";
 export { ChatMenu, pressOnChat } from "../list/chat-menu.tsx";

@@ -1,6 +1,6 @@
 import type { ChannelEvent, UserId } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
-import { EVERYONE } from "../model/mentions.ts";
+import { isCrowd } from "../model/mentions.ts";
 import { useChat } from "../ui/chat-context.ts";
 import { useSession, useView } from "../ui/hooks.ts";
 import { withMore } from "../ui/later.tsx";
@@ -17,7 +17,7 @@ export function At({ name, text, event }: { name: string; text: string; event: C
   useView(session.people);
   const isOnline = useView(session.connection).type === "online";
   const user = session.people.named(name)?.id ?? (former?.name === name ? former.user : undefined);
-  const isSought = isOnline && !user && name !== EVERYONE && !!event?.attributes.size;
+  const isSought = isOnline && !user && !isCrowd(name) && !!event?.attributes.size;
   useEffect(() => {
     if (!isSought) return;
     const seek = () =>
@@ -27,7 +27,7 @@ export function At({ name, text, event }: { name: string; text: string; event: C
     const timer = setTimeout(() => seek().catch(() => {}), MEMBERS_MS);
     return () => clearTimeout(timer);
   }, [isSought, name]);
-  if (user === session.me || name === EVERYONE) {
+  if (user === session.me || (!user && isCrowd(name))) {
     return (
       <mark class="at" dir="ltr">
         {text}

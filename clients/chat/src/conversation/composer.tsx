@@ -40,6 +40,8 @@ interface ComposerProps {
   readonly people: readonly Mentionable[];
   /** Why the user cannot write here; empty if that is not so. */
   readonly silence: string;
+  /** Takes the place of that sentence. */
+  readonly bar?: ComponentChildren;
   /** In a thread: whether files and voice notes go to the chat too. */
   readonly alsoInChat?: boolean;
   readonly onSend: (text: string, replyTo: Pick<ChannelEvent, "seq" | "sender"> | undefined) => Promise<SendOutcome>;
@@ -68,7 +70,7 @@ export function Composer(props: ComposerProps) {
   const [seq, sender] = useView(quotes).get(channel)?.split(" ") ?? [];
   const quoted = seq ? { seq: Number(seq), sender: sender || undefined } : undefined;
   const about = edited ?? quoted?.seq;
-  const completion = useCompletion(field, people);
+  const completion = useCompletion(field, channel, people);
   /** When a press last brought the draft back, under the same button and the same Enter. */
   const returnedAt = useRef(0);
   const noteReturn = () => void (returnedAt.current = Date.now());
@@ -222,7 +224,7 @@ export function Composer(props: ComposerProps) {
     return (
       <div class="composer">
         {children}
-        <p class="soft">{silence}</p>
+        {props.bar || <p class="soft">{silence}</p>}
         {refused}
         <Kept place={channel} />
       </div>

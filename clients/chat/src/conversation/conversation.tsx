@@ -72,7 +72,7 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
     () =>
       transcript(loaded.events.map(withoutReply), info.class, info.isRequest ? undefined : fresh, {
         me,
-        nameOf: people.nameOf,
+        nameOf: people.markedName,
       }),
     [loaded.events, info.class, info.isRequest, fresh, names],
   );
@@ -168,6 +168,7 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
             title={title}
             people={mentionable}
             silence={silent}
+            bar={more && group?.archived && <more.ArchivedBar channel={channel} group={group} />}
             onSend={(text, replyTo) => {
               const outcome = channel.send(text, {
                 replyTo: replyTo?.seq,

@@ -133,7 +133,9 @@ interface PickerProps {
 
 function Picker({ chosen, done, onChange }: PickerProps) {
   const session = useSession();
-  const chats = useView(session.client.channels).filter(({ id, isRequest }) => !isRequest && !done.includes(id));
+  const chats = useView(session.client.channels).filter(
+    ({ id, isRequest, isArchivedForAll }) => !isRequest && !isArchivedForAll && !done.includes(id),
+  );
   useView(session.people);
   const [query, setQuery] = useState("");
   // New messages must not reorder the list under the pointer.

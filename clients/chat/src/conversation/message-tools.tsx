@@ -137,7 +137,7 @@ function ReadBy({ message: { seq } }: { message: ChannelEvent }) {
   }, [marked.join()]);
   const users = isEncrypted(id) ? addressees : marked;
   if (!readers.size || !users) return null;
-  const names = users.map((user) => people.nameOf(user) ?? "…");
+  const names = users.map((user) => people.markedName(user) ?? "…");
   // Someone may have read it under an earlier key.
   const nobody = marked.length ? t("nobody-known-read") : t("nobody-read-yet");
   return <p class="note">{names.length ? t("read-by-names", { names: list(names, 100) }) : nobody}</p>;

@@ -72,6 +72,7 @@ export function Message(props: MessageProps) {
           <Attachments message={message} seq={event?.seq} />
         </div>
         {state && !event?.deleted && <State state={state} />}
+        {event?.text.includes("://") && <Card event={event} />}
         {event && <Reactions message={event} />}
         {event && event.replies > 0 && !isInThread && <RepliesLink message={event} />}
         {children}
@@ -100,6 +101,11 @@ function Forwarded({ author }: { author: UserId | undefined }) {
       {name ? rich("forwarded-name-not-verified", { name: <Name user={author}>{name}</Name> }) : t("forwarded")}
     </small>
   );
+}
+
+function Card(props: { event: ChannelEvent }) {
+  const more = useMore();
+  return more ? <more.LinkCard {...props} /> : null;
 }
 
 function Call(props: { event: ChannelEvent }) {

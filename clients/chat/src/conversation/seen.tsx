@@ -13,7 +13,7 @@ export function Seen({ users }: { users: readonly UserId[] }) {
   const { people } = useSession();
   const text = t("read-by-names", {
     names: list(
-      users.map((user) => people.nameOf(user) ?? "…"),
+      users.map((user) => people.markedName(user) ?? "…"),
       12,
     ),
   });

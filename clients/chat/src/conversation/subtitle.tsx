@@ -16,7 +16,8 @@ export function Subtitle({ info }: { info: ChannelInfo }) {
   const members = people.members(info);
   const size = members && t("count-people", { count: members.length });
   const kind = members && info.head > 0 && info.class === "open" && t("open-group");
-  return <>{[info.isRequest && t("request"), kind, size, groups.of(info)?.topic].filter(Boolean).join(" · ")}</>;
+  const state = info.isRequest ? t("request") : info.isArchivedForAll && t("archived-for-everyone");
+  return <>{[state, kind, size, groups.of(info)?.topic].filter(Boolean).join(" · ")}</>;
 }
 
 function Person({ user, info: { head, isRequest, isAwaited } }: { user: UserId; info: ChannelInfo }) {

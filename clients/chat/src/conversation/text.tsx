@@ -12,6 +12,7 @@ import { type Branch, mayHaveMarkup, type Part, partsOf } from "../model/parts.t
 import { hiddenLines, isEmojiOnly } from "../model/text.ts";
 import { LiveLinks } from "../ui/chat-context.ts";
 import { useEmojis } from "../ui/emoji.tsx";
+import { useMore } from "../ui/later.tsx";
 import { onDemand } from "../ui/on-demand.ts";
 import { At } from "./at.tsx";
 
@@ -76,6 +77,8 @@ function draw(parts: readonly Part[], drawing: Drawing): ComponentChild[] {
     switch (part.type) {
       case "name":
         return <At name={part.name} text={part.text} event={event} />;
+      case "hash":
+        return hasLinks ? <Hash text={words(part.text)} /> : words(part.text);
       case "fence":
         return <Code {...part} />;
       case "link":
@@ -116,6 +119,11 @@ function draw(parts: readonly Part[], drawing: Drawing): ComponentChild[] {
         return <part.type>{inner(part)}</part.type>;
     }
   });
+}
+
+function Hash({ text }: { text: string }) {
+  const more = useMore();
+  return more ? <more.GroupLink text={text} /> : text;
 }
 
 /** Folded code has no button to copy it, because the hidden lines could be harmful commands. */

@@ -1,11 +1,11 @@
 /** A name in a message that notifies no one must not look as if it did. */
 
 import { t } from "../language/texts.ts";
-import { EVERYONE, type Mentionable, unreached } from "../model/mentions.ts";
+import { EVERYONE, isCrowd, type Mentionable, unreached } from "../model/mentions.ts";
 import type { Session } from "../session/session.ts";
 
 /** The names that mention everyone in other chat systems. */
-const ALIASES = ["all", "channel", "here"];
+const ALIASES = ["all", "channel"];
 
 /** The sender's warning about the names in a text, if one is needed. `place`: a chat, or a thread in it. */
 export async function whyUnreached(
@@ -19,10 +19,9 @@ export async function whyUnreached(
   const info = client.channels.snapshot.find(({ id }) => place.startsWith(id));
   // A direct chat is the usual place to talk about others.
   if (!info || info.class === "direct") return "";
-  const hasEveryone = (text: string) => unreached(text, []).includes(EVERYONE);
-  if (beforeEdit !== undefined && hasEveryone(text) && !hasEveryone(beforeEdit)) {
-    return t("edit-cannot-notify-everyone");
-  }
+  const crowdsIn = (text: string) => unreached(text, []).filter((name) => isCrowd(name) && !known.named(name));
+  const added = beforeEdit !== undefined && crowdsIn(text).find((name) => !crowdsIn(beforeEdit).includes(name));
+  if (added) return t("edit-cannot-notify-everyone", { name: added });
   // A new message waits until the server has said who these are.
   const deferred = beforeEdit === undefined ? session.unknownNames(info.id, text) : [];
   const names = unreached(text, people).filter((name) => known.named(name)?.id !== me && !deferred.includes(name));
@@ -31,7 +30,9 @@ export async function whyUnreached(
   if (!isLoaded || client.state.snapshot.status !== "online") {
     return t("name-not-notified-because", { name: names[0]! });
   }
-  if (names.includes(EVERYONE)) return t("everyone-notifies-no-one");
+  const crowd = names.find(isCrowd);
+  const mayCallAll = people.some(({ name }) => name === EVERYONE);
+  if (crowd) return mayCallAll ? t("here-only-in-chat") : t("everyone-notifies-no-one", { name: crowd });
   // Other words after an @, such as @media, are no attempt to mention someone.
   const alias = names.find((name) => ALIASES.includes(name));
   if (alias) return t("name-notifies-no-one", { name: alias });

@@ -1,15 +1,18 @@
-/** Completes names after an @, and emoji after a colon, while someone writes. */
+/** Completes names after an @, groups after a #, and emoji after a colon, while someone writes. */
 
-import type { ComponentChildren, RefObject } from "preact";
-import { useState } from "preact/hooks";
+import type { RefObject } from "preact";
+import { useEffect, useState } from "preact/hooks";
 import { t } from "../language/texts.ts";
 import { typedCode } from "../model/emoji-codes.ts";
+import { typedGroup } from "../model/hashes.ts";
 import { type Mentionable, suggest, typedName } from "../model/mentions.ts";
 import { useEmojis } from "../ui/emoji.tsx";
 import { Face } from "../ui/face.tsx";
 import { GuestTag } from "../ui/guest-tag.tsx";
 import { useSession } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
+import { useMore } from "../ui/later.tsx";
+import type { Choice } from "../ui/more-api.ts";
 
 /** Rows in the list above the field. */
 const SHOWN = 6;
@@ -18,18 +21,15 @@ const RECHECKED_MAX = 100;
 /** The least time between two such requests. */
 const RECHECK_MS = 3_000;
 const LIST = "names";
+const LABELS = { person: t("people-to-mention"), group: t("groups-to-link"), emoji: t("emoji") };
+/** The characters of a chat's id, with which the place of a thread begins too. */
+const ID_LENGTH = 32;
 
 interface Typed {
   readonly start: number;
   readonly end: number;
   readonly query: string;
-  readonly isEmoji: boolean;
-}
-
-interface Choice {
-  /** What replaces the typed text. */
-  readonly text: string;
-  readonly row: ComponentChildren;
+  readonly kind: keyof typeof LABELS;
 }
 
 const ofPerson = ({ user, name, label }: Mentionable): Choice => ({
@@ -53,16 +53,28 @@ const ofEmoji = ({ code, char }: { code: string; char: string }): Choice => ({
   ),
 });
 
-export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, people: readonly Mentionable[]) {
+/** `place`: a chat, or a thread in it. */
+export function useCompletion(
+  field: RefObject<HTMLTextAreaElement | null>,
+  place: string,
+  people: readonly Mentionable[],
+) {
   const session = useSession();
   const [typed, setTyped] = useState<Typed>();
   const [active, setActive] = useState(0);
-  const emojis = useEmojis(!!typed?.isEmoji);
-  const found = !typed
-    ? []
-    : typed.isEmoji
-      ? (emojis?.completions(typed.query).slice(0, SHOWN).map(ofEmoji) ?? [])
-      : suggest(typed.query, people, SHOWN).map(ofPerson);
+  const [, redraw] = useState({});
+  const emojis = useEmojis(typed?.kind === "emoji");
+  const more = useMore();
+  const choices = {
+    person: (query: string) => suggest(query, people, SHOWN).map(ofPerson),
+    group: (query: string) => more?.groupChoices(session, query, SHOWN),
+    emoji: (query: string) => emojis?.completions(query).slice(0, SHOWN).map(ofEmoji),
+  };
+  const found = (typed && choices[typed.kind](typed.query)) ?? [];
+  useEffect(() => {
+    if (typed?.kind !== "group") return undefined;
+    return more?.seekGroups(session, place.slice(0, ID_LENGTH), typed.query, () => redraw({}));
+  }, [typed, more]);
 
   const replace = ({ start, end }: Pick<Typed, "start" | "end">, text: string) => {
     field.current?.focus();
@@ -82,11 +94,11 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, peop
     const [best] = (code?.isClosed && emojis?.completions(code.query)) || [];
     // The caller stores the text after this.
     if (code && best?.code === code.query) field.current?.setRangeText(best.char, code.start, end, "end");
-    setTyped(
-      name ? { ...name, end, isEmoji: false } : code && !code.isClosed ? { ...code, end, isEmoji: true } : undefined,
-    );
-    // Enter must still send a text that only looks like a code.
-    setActive(name ? 0 : -1);
+    const emoji = code && !code.isClosed ? code : undefined;
+    const begun = name ?? emoji ?? typedGroup(value.slice(0, end));
+    setTyped(begun && { ...begun, end, kind: name ? "person" : emoji ? "emoji" : "group" });
+    // Enter must still send a text that only looks like a code, ends with a number such as #12, or goes on after a name.
+    setActive(name || (!emoji && /^\p{L}\S*$/u.test(begun?.query ?? "")) ? 0 : -1);
   };
   const pick = (choice: Choice | undefined) => choice && typed && replace(typed, choice.text);
   /** Returns whether the key was for the list. */
@@ -107,7 +119,7 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, peop
       } as const)
     : {};
   const menu = found.length > 0 && (
-    <ul id={LIST} class="names" role="listbox" aria-label={typed?.isEmoji ? t("emoji") : t("people-to-mention")}>
+    <ul id={LIST} class="names" role="listbox" aria-label={typed && LABELS[typed.kind]}>
       {found.map((choice, index) => (
         <li
           key={choice.text}

@@ -66,9 +66,9 @@ export function useMessages(
     remove: setDoomed,
     mayRemove: ({ own }) => own || has(rights.current?.role ?? "member", "admin"),
     pin: ({ seq }, isPinned) => void attempt(channel.pin(seq, isPinned), "pin"),
-    mayPin: () => !rights.current || has(rights.current.role, rights.current.rename),
+    mayPin: () => !rights.current || (!rights.current.archived && has(rights.current.role, rights.current.rename)),
     mayReply: () => !silence(rights.current, Date.now()),
-    mayReact: () => rights.current?.role !== "reader",
+    mayReact: () => rights.current?.role !== "reader" && !rights.current?.archived,
     aim: (message, anchor, from = chat) => {
       setAimed({ message, chat: from });
       placeMenus(anchor);

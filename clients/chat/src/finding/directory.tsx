@@ -15,8 +15,13 @@ import { directoryOf } from "./server.ts";
 
 let chosen: GroupCard | undefined;
 
-/** What the directory has told about a group, if the user has just chosen it there. */
+export const chooseGroup = (group: GroupCard): void => void (chosen = group);
+
+/** What the directory has told about a group, if the user has just chosen it there or in a message. */
 export const chosenGroup = (id: ChannelId) => (chosen?.id === id ? chosen : undefined);
+
+const sizeOf = ({ archived, members }: GroupCard) =>
+  (archived ? `${t("archived-for-everyone")} · ` : "") + t("count-people", { count: members });
 
 export function DirectoryPage() {
   const { accounts } = useSession();
@@ -52,15 +57,15 @@ export function GroupRows({ groups }: { groups: readonly GroupCard[] }) {
   return (
     <>
       {groups.map((group) => {
-        const { id, name, topic, avatar, members } = group;
+        const { id, name, topic, avatar } = group;
         const isMember = channels.some((info) => info.id === id);
         return (
           <li key={id}>
-            <a class="row" href={isMember ? hrefOf.chat(id) : hrefOf.join(id)} onClick={() => (chosen = group)}>
+            <a class="row" href={isMember ? hrefOf.chat(id) : hrefOf.join(id)} onClick={() => chooseGroup(group)}>
               <GroupFace id={id} name={name} avatar={avatar} />
               <b class="cut">{titles.get(id)}</b>
               <small class="soft">{isMember && t("joined")}</small>
-              <span class="last cut">{[t("count-people", { count: members }), topic].filter(Boolean).join(" · ")}</span>
+              <span class="last cut">{[sizeOf(group), topic].filter(Boolean).join(" · ")}</span>
             </a>
           </li>
         );
@@ -70,13 +75,14 @@ export function GroupRows({ groups }: { groups: readonly GroupCard[] }) {
 }
 
 /** A group with its whole name. */
-export function GroupSummary({ group: { id, name, topic, avatar, members } }: { group: GroupCard }) {
+export function GroupSummary({ group }: { group: GroupCard }) {
+  const { id, name, topic, avatar } = group;
   return (
     <div class="card">
       <GroupFace id={id} name={name} avatar={avatar} />
       <div>
         <b>{name || t("group-without-name")}</b>
-        <p class="soft">{t("count-people", { count: members })}</p>
+        <p class="soft">{sizeOf(group)}</p>
         {topic && <p class="soft">{topic}</p>}
       </div>
     </div>

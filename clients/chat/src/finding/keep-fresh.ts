@@ -4,6 +4,7 @@ import { type Channel, type ChannelId, groupPhoto, wasDeleted } from "@throng/cl
 import { dropPhotos } from "../base/photos.ts";
 import { addressOf } from "../base/server.ts";
 import { uploadsOf } from "../files/uploads.ts";
+import { loadFeatures } from "../session/features.ts";
 import { languageFollower } from "../session/language.ts";
 import { FRESH_MS } from "../session/people.ts";
 import type { Session } from "../session/session.ts";
@@ -50,7 +51,8 @@ export function keepFresh(session: Session): void {
 }
 
 /** The login has the profile of its first day, which another device or an admin may change. `accounts.me` stores it. */
-function followOwnProfile({ accounts, ended, me, people }: Session): void {
+function followOwnProfile(session: Session): void {
+  const { accounts, ended, me, people } = session;
   const names = () => {
     const { name, displayName } = people.snapshot.profiles.get(me) ?? {};
     return `${name} ${displayName}`;
@@ -61,10 +63,10 @@ function followOwnProfile({ accounts, ended, me, people }: Session): void {
     stored = names();
   };
   ended.addEventListener("abort", people.subscribe(check));
-  accounts.me().then(
-    (profile) => people.remember([profile]),
-    () => {},
-  );
+  // The server does not report that an admin has changed its features either.
+  const load = () => document.hidden || loadFeatures(session);
+  document.addEventListener("visibilitychange", load, { signal: ended });
+  loadFeatures(session);
 }
 
 /** The server reports no changes of them. Another device stores where a chat is unread before it marks the chat. */

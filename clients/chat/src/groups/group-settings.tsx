@@ -30,10 +30,15 @@ const PAUSES: readonly [number, string][] = [
   [60, t("one-message-a-minute")],
   [3_600, t("one-message-an-hour")],
 ];
-const HISTORY: readonly [string, string][] = [
-  ["", t("all-messages")],
-  ["hidden", t("only-messages-after-join")],
-];
+
+/** What new members can read. Only an owner can show them what was written while a group was private. */
+function historiesOf({ historyFrom, role }: Group): readonly (readonly [string, string])[] {
+  return [
+    ...(!historyFrom || role === "owner" ? [["all", t("all-messages")] as const] : []),
+    ...(historyFrom ? [["opened", t("messages-since-opening")] as const] : []),
+    ["hidden", t("only-messages-after-join")],
+  ];
+}
 
 interface GroupSettingsProps {
   readonly channel: Channel;
@@ -45,13 +50,15 @@ export function GroupSettings({ channel, group, onClose }: GroupSettingsProps) {
   const session = useSession();
   const [problem, setProblem] = useState("");
   const isAdmin = has(group.role, "admin");
-  const history = group.hideHistory ? "hidden" : "";
+  const history = group.hideHistory ? "hidden" : group.historyFrom ? "opened" : "all";
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
     const data = new FormData(event.currentTarget as HTMLFormElement);
     const text = (name: string) => String(data.get(name) ?? "").trim();
     const rights = Object.fromEntries(RIGHTS.map(([name]) => [name, text(name)]));
-    const rules = isAdmin ? { ...rights, slowMode: Number(text("slowMode")), hideHistory: !!text("history") } : {};
+    const shown = text("history") === "all" && group.historyFrom ? { historyFrom: 0 } : {};
+    const past = { hideHistory: text("history") === "hidden", ...shown };
+    const rules = isAdmin ? { ...rights, slowMode: Number(text("slowMode")), ...past } : {};
     const wanted: Partial<ChannelSettings> = { name: text("name"), topic: text("topic"), ...rules };
     const changes = Object.entries(wanted).filter(([key, value]) => value !== group[key as keyof ChannelSettings]);
     try {
@@ -76,7 +83,7 @@ export function GroupSettings({ channel, group, onClose }: GroupSettingsProps) {
               <Choice key={name} label={label} name={name} value={group[name]} options={ROLES} />
             ))}
             <Choice label={t("how-often-member-can")} name="slowMode" value={group.slowMode} options={PAUSES} />
-            <Choice label={t("what-new-members-can")} name="history" value={history} options={HISTORY} />
+            <Choice label={t("what-new-members-can")} name="history" value={history} options={historiesOf(group)} />
           </>
         )}
         <Problem>{problem}</Problem>

@@ -17,10 +17,11 @@ import { useNarrow, useSession, useView } from "../ui/hooks.ts";
 import type { MembersProps } from "../ui/more-api.ts";
 import { Panel } from "../ui/panel.tsx";
 import { useBack } from "../ui/use-back.ts";
+import { ArchiveGroup } from "./archive.tsx";
 import { Bans } from "./bans.tsx";
 import { GroupSettings } from "./group-settings.tsx";
 import { MemberRow } from "./member-row.tsx";
-import { Invitation } from "./open-group.tsx";
+import { Invitation, MakeOpen } from "./open-group.tsx";
 import { PeopleField } from "./people-field.tsx";
 import { useOnlineMembers } from "./use-online-members.ts";
 
@@ -32,6 +33,7 @@ export function Members({ channel, info, group, onClose }: MembersProps) {
   useBack(onClose, useNarrow());
   const own = group?.role ?? "member";
   const mayAdd = !isGuest && group && has(own, group.add);
+  const mayOpen = !isGuest && own === "owner" && info.class === "group" && !isEncrypted(info.id);
   const [problem, setProblem] = useState("");
   const act = (action: Promise<void>) => {
     setProblem("");
@@ -39,7 +41,9 @@ export function Members({ channel, info, group, onClose }: MembersProps) {
   };
   const members = people.members(info) ?? NOBODY;
   const online = useOnlineMembers(channel, members);
-  const [open, setOpen] = useState<"add" | "invite" | "change" | "webhooks" | "leave" | "delete">();
+  const [open, setOpen] = useState<
+    "add" | "invite" | "change" | "webhooks" | "open" | "archive" | "leave" | "delete"
+  >();
   const close = () => setOpen(undefined);
   const button = (label: string, opens: typeof open) => (
     <button type="button" class={opens === "delete" ? "btn danger" : "btn"} onClick={() => setOpen(opens)}>
@@ -72,6 +76,8 @@ export function Members({ channel, info, group, onClose }: MembersProps) {
           {mayAdd && button(t("invite-with-a-link"), "invite")}
           {group && has(own, group.rename) && button(t("change-group"), "change")}
           {!isGuest && has(own, "admin") && !isEncrypted(info.id) && button(t("webhooks"), "webhooks")}
+          {mayOpen && button(t("make-group-open"), "open")}
+          {has(own, "admin") && !group?.archived && button(t("archive-for-everyone"), "archive")}
           {button(t("leave-group"), "leave")}
           {own === "owner" && button(t("delete-group"), "delete")}
         </p>
@@ -79,6 +85,8 @@ export function Members({ channel, info, group, onClose }: MembersProps) {
       {open === "invite" && <Invite info={info} isAdmin={has(own, "admin")} onClose={close} />}
       {open === "change" && group && <GroupSettings channel={channel} group={group} onClose={close} />}
       {open === "webhooks" && <Webhooks id={info.id} onClose={close} />}
+      {open === "open" && <MakeOpen info={info} onClose={close} />}
+      {open === "archive" && <ArchiveGroup channel={channel} onClose={close} />}
       {open === "leave" && <Leave channel={channel} members={members} onClose={close} />}
       {open === "delete" && <DeleteGroup info={info} onClose={close} />}
     </Panel>

@@ -1,13 +1,15 @@
 /** Groups that anyone with their link can join. */
 
-import type { ChannelId, Profile } from "@throng/client";
+import type { ChannelId, ChannelInfo, Profile } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { copy } from "../base/clipboard.ts";
 import { go, hrefOf } from "../base/route.ts";
 import { maySignUp, SERVER } from "../base/server.ts";
 import { directoryOf } from "../finding/server.ts";
+import { rich } from "../language/rich.ts";
 import { t } from "../language/texts.ts";
 import { Switch } from "../settings/settings.tsx";
+import { Confirm } from "../ui/confirm.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Problem } from "../ui/field.tsx";
 import { useSession } from "../ui/hooks.ts";
@@ -58,6 +60,33 @@ export function NewOpenGroup({ members, name, onClose }: NewOpenGroupProps) {
         </button>
       </form>
     </Dialog>
+  );
+}
+
+/** Makes a private group open. Its members wrote among themselves, so that stays hidden unless the owner chooses. */
+export function MakeOpen({ info, onClose }: { info: ChannelInfo; onClose: () => void }) {
+  const server = directoryOf(useSession().accounts);
+  const [showsHistory, setShowsHistory] = useState(false);
+  // The directory has only groups with a name.
+  const [isListed, setListed] = useState(!!info.name);
+  return (
+    <Confirm
+      title={t("make-group-open-question")}
+      yes={t("make-group-open")}
+      action="configure"
+      act={() => server.makeOpen(info.id, { isListed, showsHistory })}
+      onClose={onClose}
+    >
+      <p>{rich("make-group-open-text")}</p>
+      <Switch
+        label={t("newcomers-read-earlier")}
+        hint={showsHistory ? t("newcomers-read-all") : t("newcomers-read-from-now")}
+        isOn={showsHistory}
+        isPossible
+        onChange={async () => setShowsHistory(!showsHistory)}
+      />
+      <Switch {...LISTED} isOn={isListed} isPossible={!!info.name} onChange={async () => setListed(!isListed)} />
+    </Confirm>
   );
 }
 

@@ -38,6 +38,7 @@ const SECTIONS = Object.keys(LABELS) as Section[];
 /** On a phone, a chat replaces the list, and "Back" should return to the same section. */
 const lastSections = new WeakMap<object, Section>();
 
+const isInArchive = (info: ChannelInfo) => info.isArchived || !!info.isArchivedForAll;
 const hasNews = (info: ChannelInfo) => isUnread(info) || info.unreadReplies > 0;
 
 export function ChatList({ current }: { current: ChannelId | undefined }) {
@@ -99,11 +100,11 @@ function Sections({ channels, current, onRelease, children }: SectionsProps) {
   const [chosen, choose] = useState<Section>(lastSections.get(session) ?? "all");
   const { query, channel } = useView(session.search);
   const { favourites, saved } = useView(session.bookmarks);
-  const active = favouritesFirst(channels, favourites).filter(({ isArchived }) => !isArchived);
+  const active = favouritesFirst(channels, favourites).filter((info) => !isInArchive(info));
   const mentions = channels.reduce((sum, channel) => sum + channel.mentions + channel.replyMentions, 0);
   // Only the list of threads knows how many of them have news.
   const hasReplies = channels.some(({ unreadReplies }) => unreadReplies > 0);
-  const archived = channels.filter(({ isArchived }) => isArchived);
+  const archived = channels.filter(isInArchive);
   // The title of the page counts these too.
   const calling = archived.filter((channel) => calls(channel, Date.now())).length;
   const counts = {

@@ -61,6 +61,7 @@ export function ChatRow({ info: listed, isCurrent, isEntry }: ChatRowProps) {
         <b class="cut">
           {isFavourite && <Icon name="star" label={t("favourite")} />}
           {isEncrypted(info.id) && <Icon name="lock" label={t("encrypted")} />}
+          {info.isArchivedForAll && <Icon name="archive" label={t("archived-for-everyone")} />}
           <Distinct name={title || "…"} isGroup={!info.peer} />
           <GuestTag user={info.peer} />
           {isQuiet && <Icon name="mute" label={t("muted")} />}
@@ -138,6 +139,7 @@ function Preview({ info, isCurrent }: { info: ChannelInfo; isCurrent: boolean })
         {last.threadOnly && <Icon name="thread" label={t("in-a-thread")} />}
         {last.threadOnly && " "}
         {sender && <bdi>{shortened(sender)}</bdi>}
+        {sender && !last.own && <GuestTag user={last.sender} />}
         {sender && ": "}
         {more && isCall(last) ? (
           <more.CallPreview key={last.seq} info={info} message={last} />
@@ -150,9 +152,9 @@ function Preview({ info, isCurrent }: { info: ChannelInfo; isCurrent: boolean })
   if (info.class === "direct" && last.kind !== "other") return <>{t("no-messages-yet")}</>;
   // A ban ends with the same event as a removal, and the list has only that event.
   if (last.kind === "left" && last.user && last.user !== (last.own ? me : (last.sender ?? last.user))) {
-    return <>{t("name-no-longer-member", { name: people.nameOf(last.user) ?? t("someone") })}</>;
+    return <>{t("name-no-longer-member", { name: people.markedName(last.user) ?? t("someone") })}</>;
   }
-  return <>{happening([last], { me, nameOf: people.nameOf })}</>;
+  return <>{happening([last], { me, nameOf: people.markedName })}</>;
 }
 
 /** Whether something has been true for a while. Most messages are stored before that. */

@@ -1,7 +1,7 @@
 /** The places in a text that look like addresses. `links.ts` loads on demand, and takes the punctuation off their ends. */
 
 /** Scripts in which a word can follow an address without a space. */
-const UNSPACED = String.raw`[\p{sc=Han}\p{sc=Hira}\p{sc=Kana}\p{sc=Hang}\p{sc=Thai}\p{sc=Laoo}\p{sc=Khmr}\p{sc=Mymr}]`;
+export const UNSPACED = String.raw`[\p{sc=Han}\p{sc=Hira}\p{sc=Kana}\p{sc=Hang}\p{sc=Thai}\p{sc=Laoo}\p{sc=Khmr}\p{sc=Mymr}]`;
 /** Such a word, unless a part of a host or the extension of a file follows it. */
 const WORD = String.raw`(?=${UNSPACED})(?!${UNSPACED}{1,60}\.[a-z])`;
 /**

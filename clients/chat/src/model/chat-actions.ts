@@ -18,6 +18,7 @@ export function actionsOn(info: ChannelInfo, now: number): readonly ChatAction[]
   const isQuiet = isMuted(info, now);
   const isTerse = hearsMentions(info);
   const notify = isTerse ? (info.isLarge ? "every" : "all") : "mentions";
+  const archive = info.isArchived ? t("move-out-archive") : t("action-archive");
   return [
     isUnread(info)
       ? { label: t("mark-as-read"), key: "u", run: markRead }
@@ -29,11 +30,8 @@ export function actionsOn(info: ChannelInfo, now: number): readonly ChatAction[]
     ...(isQuiet || info.class === "direct"
       ? []
       : [{ label: isTerse ? t("notify-about-everything") : t("notify-about-mentions"), run: set({ notify }) }]),
-    {
-      label: info.isArchived ? t("move-out-archive") : t("action-archive"),
-      key: "a",
-      run: set({ isArchived: !info.isArchived }),
-    },
+    // A group that is archived for all stays in the archive, whatever the reader chooses.
+    ...(info.isArchivedForAll ? [] : [{ label: archive, key: "a", run: set({ isArchived: !info.isArchived }) }]),
   ];
 }
 

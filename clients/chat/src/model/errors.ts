@@ -137,6 +137,7 @@ export function sentence(error: unknown, action: Action): string {
   }
   // The SDK reports this itself, and the server may be idle.
   if (code === "busy" && message.includes("unsent")) return t("error-earlier-messages-here-must");
+  if (code === "limit" && message.includes('"here"')) return t("error-too-many-for-here");
   if (code === "no_target" && action === "send") return t("error-what-answers-deleted-files");
   const found = SENTENCES[code];
   const text = typeof found === "string" ? found : found?.[action];

@@ -7,13 +7,17 @@ import { blocks } from "./text.ts";
 
 /** The name that stands for all members of a group. */
 export const EVERYONE = "everyone";
+/** The name that stands for those of them who are online, unless it is a member's. */
+export const HERE = "here";
+
+export const isCrowd = (name: string): boolean => name === EVERYONE || name === HERE;
 
 /** Someone whom a message can mention. */
 export interface Mentionable {
   /** What follows the @. */
   readonly name: string;
   readonly label: string;
-  /** Undefined for everyone. */
+  /** Undefined for {@link EVERYONE} and {@link HERE}. */
   readonly user: UserId | undefined;
 }
 
@@ -71,14 +75,14 @@ export function mentioned(
   const found = people.filter(({ name }) => names.has(name));
   const author = people.find(({ user }) => quoted && user === quoted);
   if (author && !found.includes(author) && found.length < MENTIONS_MAX) found.push(author);
-  return found.some(({ user }) => !user) ? EVERYONE : found.flatMap(({ user }) => user ?? []);
+  return found.some(({ name }) => name === EVERYONE) ? EVERYONE : found.map(({ user }) => user ?? HERE);
 }
 
 /** The names in a text that it cannot mention. */
 export const unreached = (text: string, people: readonly Mentionable[]): readonly string[] =>
   [...addressed(text)].filter((name) => !people.some((person) => person.name === name));
 
-/** Whom an edit adds to a message. It cannot add everyone. */
+/** Whom an edit adds to a message. It cannot add everyone, or those who are online. */
 export function newlyMentioned(old: string, text: string, people: readonly Mentionable[]): readonly UserId[] {
   const [before, after] = [old, text].map(addressed);
   return people.flatMap(({ name, user }) => (user && after!.has(name) && !before!.has(name) ? user : []));

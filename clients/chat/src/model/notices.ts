@@ -20,7 +20,9 @@ export function noticeText(notice: Notice, actor: string, name: string): string 
   if (notice.kind === "pin")
     return notice.isPinned ? t("event-pinned-a-message", acting) : t("event-unpinned-a-message", acting);
   if (notice.kind === "role") return memberText(notice, actor, name);
-  const { name: title, topic, avatar, post, slowMode, hideHistory } = notice.changes;
+  const { name: title, topic, avatar, post, slowMode, hideHistory, archived, open, historyFrom } = notice.changes;
+  if (archived !== undefined) return archived ? t("event-archived-group", acting) : t("event-restored-group", acting);
+  if (open) return historyFrom ? t("event-opened-group", acting) : t("event-opened-group-history", acting);
   if (title) return t("event-named-this-group-title", { ...acting, title });
   if (title === "") return t("event-removed-name-group", acting);
   if (topic) return t("event-changed-topic-topic", { ...acting, topic });
@@ -34,7 +36,7 @@ export function noticeText(notice: Notice, actor: string, name: string): string 
   if (slowMode !== undefined)
     return slowMode ? t("event-set-limit-how-often", acting) : t("event-removed-limit-how-often", acting);
   if (hideHistory) return t("event-hid-earlier-messages-new", acting);
-  if (hideHistory === false) return t("event-let-new-members-read", acting);
+  if (hideHistory === false || historyFrom === 0) return t("event-let-new-members-read", acting);
   return t("event-changed-settings-group", acting);
 }
 

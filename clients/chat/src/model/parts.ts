@@ -1,6 +1,7 @@
 /** The text of a message as a tree, of which the screen makes elements. No part of it is ever read as HTML. */
 
 import { addressesIn } from "./addresses.ts";
+import { HASHES } from "./hashes.ts";
 import type { Link, linkAt } from "./links.ts";
 import { namesIn } from "./mentions.ts";
 import { type Block, beginning, blocks } from "./text.ts";
@@ -10,6 +11,8 @@ export type Part =
   | Link
   /** A name after an @, for instance of a member. */
   | { readonly type: "name"; readonly text: string; readonly name: string }
+  /** Words after a #, which may begin with the name of a group. */
+  | { readonly type: "hash"; readonly text: string }
   | Extract<Block, { type: "fence" }>
   | Branch;
 
@@ -108,8 +111,16 @@ function names(text: string, budget: Budget): readonly Part[] {
   for (const { start, end, name } of namesIn(text)) {
     if (budget.left <= 0) break;
     budget.left -= 1;
-    parts.push(text.slice(last, start), { type: "name", text: text.slice(start, end), name });
+    parts.push(...hashes(text.slice(last, start), budget), { type: "name", text: text.slice(start, end), name });
     last = end;
   }
-  return [...parts, text.slice(last)];
+  return [...parts, ...hashes(text.slice(last), budget)];
+}
+
+function hashes(text: string, budget: Budget): readonly Part[] {
+  // Every second piece begins with a #.
+  const split = text.split(HASHES, 2 * Math.max(budget.left, 0));
+  budget.left -= split.length >> 1;
+  const parts = split.map((piece, at): Part => (at % 2 ? { type: "hash", text: piece } : piece));
+  return [...parts, text.slice(split.join("").length)];
 }

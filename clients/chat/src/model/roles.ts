@@ -25,6 +25,7 @@ export const rolesToGive = (own: Role): readonly Role[] =>
 /** Why the user cannot write in a group, or nothing. */
 export function silence(group: (ChannelSettings & OwnRole) | undefined, now: number): string {
   if (!group) return "";
+  if (group.archived) return t("group-is-archived");
   if (group.mutedUntil > now) return t("admin-muted-here");
   if (group.role === "reader") return t("can-only-read-here");
   if (has(group.role, group.post)) return "";

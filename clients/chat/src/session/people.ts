@@ -5,6 +5,7 @@
 
 import type { Accounts, ChannelId, ChannelInfo, Client, Member, Profile, ThrongError, UserId } from "@throng/client";
 import { Value } from "../base/value.ts";
+import { t } from "../language/texts.ts";
 import { distinctNames } from "../model/names.ts";
 
 /** Profiles in one request (the server's limit). */
@@ -89,6 +90,12 @@ export class People extends Value<Known> {
 
   /** The display name, followed by the username if another known person has the same. */
   readonly nameOf = (user: UserId): string | undefined => this.profile(user) && this.#indexed().names.get(user);
+
+  /** The same for sentences, which have no room for the tag of a guest. */
+  readonly markedName = (user: UserId): string | undefined => {
+    const name = this.nameOf(user);
+    return name && this.snapshot.profiles.get(user)?.guest ? `${name} (${t("guest")})` : name;
+  };
 
   /** The account with this name for logging in, if it is known. */
   named(name: string): Profile | undefined {

@@ -18,7 +18,7 @@ import { SERVER } from "../base/server.ts";
 import { read, write } from "../base/storage.ts";
 import { Value } from "../base/value.ts";
 import { joined, t } from "../language/texts.ts";
-import { EVERYONE, type Mentionable, unreached } from "../model/mentions.ts";
+import { EVERYONE, HERE, isCrowd, type Mentionable, unreached } from "../model/mentions.ts";
 import { list } from "../model/names.ts";
 import { has } from "../model/roles.ts";
 import { Bookmarks } from "./bookmarks.ts";
@@ -205,8 +205,10 @@ export class Session {
       return profile ? { name: profile.name, label: profile.displayName || profile.name, user } : [];
     });
     const group = this.groups.of(info);
-    const all = { name: EVERYONE, label: t("session-everyone-here"), user: undefined };
-    return group && has(group.role, group.mentionAll) ? [...found, all] : found;
+    if (!group || !has(group.role, group.mentionAll)) return found;
+    const all = { name: EVERYONE, label: t("session-all-members"), user: undefined };
+    const online = { name: HERE, label: t("session-members-online"), user: undefined };
+    return found.some(({ name }) => name === HERE) ? [...found, all] : [...found, all, online];
   }
 
   /** The names in a text that may be of members whom this device does not know yet. The SDK looks them up later. */
@@ -214,7 +216,7 @@ export class Session {
     const info = this.client.channel(id).info.snapshot;
     const isKnown = this.people.members(info)?.every(({ user }) => this.people.profile(user));
     if (info.class === "direct" || (isKnown && this.client.state.snapshot.status === "online")) return [];
-    const isOther = (name: string) => name !== EVERYONE && name !== this.account.profile.name;
+    const isOther = (name: string) => !isCrowd(name) && name !== this.account.profile.name;
     return unreached(text, this.mentionable(info)).filter(isOther).slice(0, LOOKUPS_MAX);
   }
 

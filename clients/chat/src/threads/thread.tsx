@@ -13,7 +13,7 @@ import { Unsent } from "../conversation/unsent.tsx";
 import { KeyNotice } from "../encryption/notices.tsx";
 import { t } from "../language/texts.ts";
 import { isEditable } from "../model/changes.ts";
-import { mentioned } from "../model/mentions.ts";
+import { HERE, mentioned } from "../model/mentions.ts";
 import { day } from "../model/time.ts";
 import { isNews, type Row, transcript } from "../model/transcript.ts";
 import { announce } from "../ui/announcer.tsx";
@@ -31,7 +31,7 @@ const ROWS = 70;
 
 type Place = ReturnType<typeof useThread>;
 
-export function Thread({ first, seq, people, silence, problem, onEdit, onClose, children }: ThreadProps) {
+export function Thread({ first, seq, people: inChat, silence, problem, onEdit, onClose, children }: ThreadProps) {
   const session = useSession();
   const { channel } = useChat();
   const info = useView(channel.info);
@@ -48,6 +48,8 @@ export function Thread({ first, seq, people, silence, problem, onEdit, onClose, 
   const choice = `${channel.id}/${first}/also`;
   const alsoInChat = useView(session.quotes).has(choice);
   const setAlsoInChat = (isOn: boolean) => session.quotes.put(choice, isOn ? "on" : "");
+  // Those who are online have no reason to look into a thread.
+  const people = alsoInChat ? inChat : inChat.filter(({ name, user }) => user || name !== HERE);
   const isNarrow = useNarrow();
   useFocus(first, composer, !seq);
 

@@ -89,10 +89,14 @@ export interface More {
   readonly FarQuote: Part<{ seq: number }>;
   readonly Forward: Dialog<{ message: ChannelEvent }>;
   readonly GoToDate: Dialog<{ info: ChannelInfo }>;
+  readonly GroupLink: Part<{ text: string }>;
+  readonly LinkCard: Part<{ event: ChannelEvent }>;
   readonly NotAvailable: Part<{ channel: Channel; isDeleted: boolean }>;
   readonly Pins: Part<PinsProps>;
   readonly Reactors: Dialog<{ message: ChannelEvent }>;
   readonly RefusedEdits: Part<RefusedEditsProps>;
+  readonly groupChoices: (session: Session, typed: string, most: number) => readonly Choice[];
+  readonly seekGroups: (session: Session, chat: ChannelId, typed: string, onFound: () => void) => () => void;
   readonly formerOwner: (
     session: Session,
     channel: ChannelId,
@@ -114,6 +118,7 @@ export interface More {
   readonly Settings: Dialog;
 
   // groups/
+  readonly ArchivedBar: Part<{ channel: Channel; group: Group }>;
   readonly Members: Part<MembersProps>;
   readonly NewChat: Part;
 
@@ -128,6 +133,13 @@ export interface More {
 
   // app/
   readonly NewVersion: Part;
+}
+
+/** A row of the suggestions above the field. */
+export interface Choice {
+  /** What replaces the typed text. */
+  readonly text: string;
+  readonly row: ComponentChildren;
 }
 
 export interface EntranceProps {

@@ -10,7 +10,7 @@ import { useSession, useView } from "./hooks.ts";
 /** Names of the people who are typing. Without a connection, nobody knows. */
 function useNames(users: readonly UserId[]): readonly string[] {
   const { connection, people } = useSession();
-  return useView(connection).type === "online" ? users.flatMap((user) => people.nameOf(user) ?? []) : [];
+  return useView(connection).type === "online" ? users.flatMap((user) => people.markedName(user) ?? []) : [];
 }
 
 export function Typing({ users }: { users: readonly UserId[] }) {

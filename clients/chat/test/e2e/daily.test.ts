@@ -327,7 +327,10 @@ scenario("people join an open group by its link, and the owner decides what they
   await message(owner, "hello all").waitFor();
 
   await click(guest, "Members");
-  const offers = [guest.getByRole("button", { name: "Add people" }), guest.getByRole("option", { name: "Everyone" })];
+  const offers = [
+    guest.getByRole("button", { name: "Add people" }),
+    guest.getByRole("option", { name: "All members" }),
+  ];
   await guest.locator(".panel :focus").waitFor();
   await field(guest).pressSequentially("@");
   for (const offer of offers) await offer.waitFor();

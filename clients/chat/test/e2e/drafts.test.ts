@@ -198,12 +198,13 @@ scenario("a name that a message cannot mention is never dropped without a word",
   await new Accounts({ url: node.url }).signUp("xena", PASSWORD);
   for (const [text, warning] of [
     ["@xena can help", "Only members of this chat can be mentioned"],
-    ["@here look", "Write @everyone to notify"],
+    ["@here hello", "@here notifies no one. You may not"],
+    ["@channel look", "Write @everyone to notify"],
   ] as const) {
     await say(page, text);
     await page.getByText(warning).first().waitFor();
   }
-  await stored("@here look");
+  await stored("@channel look");
   await choose(page, "look", "Edit");
   await page.getByRole("textbox", { name: "Edit your message" }).fill("@everyone look");
   await page.keyboard.press("Enter");

@@ -56,6 +56,8 @@ scenario("a guest is marked, sees one group, and can become a colleague", skip, 
   await admin.getByRole("dialog").getByRole("button", { name: "Close" }).click();
   await admin.getByRole("log").locator(".who", { hasText: "gus" }).getByText("Guest").waitFor();
   await admin.getByText("Guest · @gus").waitFor();
+  await admin.getByRole("log").getByText("gus (Guest)").waitFor();
+  await row(admin, "Design").locator(".last").getByText("Guest").waitFor();
   await inspect(admin, "guest-in-a-group");
   const profile = () => JSON.parse(node.operate("user", "show", "gus")).profile;
   assert.equal(profile().guest_until, Date.parse("2099-03-31T23:59:59.999+02:00"));

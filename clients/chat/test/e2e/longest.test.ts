@@ -24,6 +24,8 @@ const GROUP =
   "Donaudampfschifffahrtselektrizitätenhauptbetriebswerkbauunterbeamtengesellschaft, Jahreshauptversammlung in Wien";
 const TEXT = `The harbour office needs ${WORD}${WORD} and https://harbour.example/${"permits/".repeat(20)} by Friday. `;
 
+const MEETINGS = "https://meet.example";
+
 /** What people have written, as opposed to the app. */
 const WRITTEN = `${OWN} ${GROUP} ${TEXT} Permits Mine For the poster`;
 
@@ -39,6 +41,7 @@ before(async () => {
   if (skip) return;
   browser = await launchComplete("--use-fake-device-for-media-stream=fps=5", "--use-fake-ui-for-media-stream");
   node = await Throng.startWith('[accounts]\nsign_up = true\nurl = "https://chat.example"\n[channels]\nconsent = true');
+  node.operate("user", "meeting-url", MEETINGS);
 });
 afterEach(() => browser && closeWindows(browser));
 after(async () => {
@@ -185,11 +188,20 @@ for (const { code: tourLanguage, width } of TOURS) {
       await lookAndClose("invite", "Copy link");
       await click(page, "Webhooks");
       await lookAndClose("webhooks", "Create webhook");
+      await click(page, "Make group open");
+      await lookAndClose("make-open", "Let newcomers read earlier messages");
       await click(page, "Delete group");
       await lookAndClose("delete-group", "Delete");
       await click(page, "Close");
       await go(`#/chat/${group}/thread/${first}`);
       await look("thread", "Also send to the chat");
+      await go(`#/chat/${group}`);
+      await maria.write(group, `#${GROUP} ${MEETINGS}/${WORD}`);
+      await page.locator(".meeting").waitFor();
+      await click(page, "Voice call");
+      await lookAndClose("meeting", "Start a meeting");
+      await maria.ask("PATCH", `channels/${group}`, { archived: true });
+      await look("archived", "Restore group");
 
       await go(`#/chat/${direct}`);
       await message(page, "The harbour office").waitFor();
@@ -247,6 +259,8 @@ for (const { code: tourLanguage, width } of TOURS) {
       await go("#/admin/people");
       await click(page, t("manage-name", { name: wolf.name }));
       await look("admin-person", "Reset password");
+      await go("#/admin/features");
+      await look("admin-features", MEETINGS);
       await go("#/admin/log");
       await look("admin-log", t("log-word-abuse"));
       await go("#/");

@@ -7,7 +7,8 @@ import type { Row } from "../../src/model/transcript.ts";
 const PEOPLE = [
   { name: "bob", label: "Bob Marsh", user: "b" },
   { name: "carol.k", label: "Carol", user: "c" },
-  { name: "everyone", label: "Everyone here", user: undefined },
+  { name: "everyone", label: "All members", user: undefined },
+  { name: "here", label: "Members who are online", user: undefined },
 ];
 
 test("names follow an @ that is not part of an address", () => {
@@ -29,6 +30,8 @@ test("a mention reaches exactly the person named", () => {
 test("a message mentions those whose names it has", () => {
   assert.deepEqual(mentioned("@bob and @nobody: @bob!", PEOPLE), ["b"]);
   assert.equal(mentioned("@bob, @everyone", PEOPLE), "everyone");
+  assert.equal(mentioned("@here, @everyone", PEOPLE), "everyone");
+  assert.deepEqual(mentioned("@here, and @bob when you are back", PEOPLE), ["b", "here"]);
   assert.deepEqual(mentioned("bob", PEOPLE), []);
 });
 

@@ -3,6 +3,7 @@
  * session, and would keep a send that cannot be encoded and fail at every start.
  */
 
+import type { SendOptions } from "../api.js";
 import { mistake } from "./errors.js";
 
 /** Returns the value if it is right. Otherwise throws an error that says what the argument `name` must be. */
@@ -60,6 +61,16 @@ export const checkId = (id: string, name = "user"): string =>
     typeof id === "string" && /^[0-9a-f]{32}$/.test(id),
     "an id of 32 hexadecimal digits (see accounts.find)",
   );
+
+/** Among the ids of a send's mentions, this stands for the members who are online. */
+export const HERE = "here";
+
+/** The ids in the option `mentions`, and {@link HERE}. Everyone needs none. */
+export function checkMentions(mentions: SendOptions["mentions"] = []): string[] {
+  if (mentions === "everyone") return [];
+  const list = mentions === HERE ? [HERE] : demand(mentions, "mentions", Array.isArray(mentions), "an array");
+  return [...list].map((one) => (one === HERE ? one : checkId(one)));
+}
 
 export const checkIds = (ids: readonly string[], name: string): string[] =>
   [...demand(ids, name, Array.isArray(ids), "an array")].map((id) => checkId(id));

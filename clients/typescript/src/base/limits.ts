@@ -161,6 +161,11 @@ export const LIMIT_SHOWN_MS = 1000;
 export const RESERVATION_MS = 90_000;
 /** The pause after a failure to look up the people whom a send mentions. */
 export const MENTIONS_AGAIN_MS = 2000;
+/** The people whom a message can mention, and the same with `"here"` in a channel that is not encrypted. */
+export const MENTIONS_MAX = 50;
+export const HERE_MENTIONS_MAX = 200;
+/** The members about whom one ONLINE can ask. */
+export const ONLINE_MAX = 1000;
 /** How long a change of members waits for earlier messages. */
 export const EARLIER_SENDS_MS = 10_000;
 /** The pause after a store has refused a write that a send must wait for. */

@@ -3,8 +3,10 @@ import type * as Http from "../openapi.js";
 
 // The server leaves fields out, and never sends null.
 export function profileOf(json: Http.Profile): Profile {
-  const { display_name: displayName, may_rename: mayRename, guest_until: guestUntil, ...rest } = json;
-  return { displayName, ...rest, ...(mayRename && { mayRename }), ...(guestUntil && { guestUntil }) } as Profile;
+  const camel = (name: string) => name.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase());
+  const { id, name, display_name: displayName } = json;
+  const fields = Object.entries(json).map(([key, value]) => [camel(key), value]);
+  return { id, name, displayName, ...Object.fromEntries(fields) };
 }
 
 export function userSettingsOf(json: Http.UserSettings): UserSettings {

@@ -24,6 +24,7 @@ import {
   checkFields,
   checkId,
   checkIds,
+  checkMentions,
   checkNumber,
   checkPlain,
   checkSendOptions,
@@ -194,8 +195,7 @@ export class ChannelView implements Channel {
     names: readonly string[] = [],
   ): Promise<SendOutcome> {
     demand(names, "mentionNames", Array.isArray(names), "an array");
-    const people =
-      mentions === "everyone" ? [] : [...checkIds(mentions, "mentions"), ...names.map((name) => `@${name}`)];
+    const people = mentions === "everyone" ? [] : [...checkMentions(mentions), ...names.map((name) => `@${name}`)];
     if (mentions === "everyone") attributes.set(Attribute.Mentions, varints(EVERYONE));
     const mentioned = people.length ? [...new Set(people)] : undefined;
     const body = typeof content === "string" ? encodeText(content) : content;

@@ -1,4 +1,4 @@
-/** Single messages: loading one by its number, whom it notifies, who has reacted, and copies of its files for another channel. */
+/** Single messages: loading one by its number, whom it notifies, who has reacted, its preview, and copies of its files for another channel. */
 
 import type { AccountsApi, ChannelEvent, ChannelId, Client, UserId } from "../api.js";
 import { checkId, checkNumber } from "../base/arguments.js";
@@ -20,6 +20,17 @@ export interface Reactor {
   readonly member: number;
   readonly user: UserId;
   readonly emoji: readonly string[];
+}
+
+/** What a web page says about itself. The texts are a stranger's, so show them as plain text, with the host of `url`. */
+export interface LinkPreview {
+  /** The link, as the message has it. */
+  readonly url: string;
+  readonly title: string;
+  readonly description?: string;
+  readonly site?: string;
+  /** A small picture, as a `data:` URL. */
+  readonly image?: string;
 }
 
 /** One event as it is now. Undefined if the channel does not have it, or no longer. */
@@ -91,6 +102,14 @@ export async function reactors(
 ): Promise<{ readonly reactors: readonly Reactor[]; readonly more: boolean }> {
   const message = `/v1/channels/${checkId(id, "channel")}/messages/${checkNumber(seq, "seq")}`;
   return accounts.request("GET", `${message}/reactions?after=${checkNumber(after, "after")}`);
+}
+
+/**
+ * The preview of a message's first link, which the server fetches within about 10 s. Undefined if there is none, as in
+ * encrypted channels, or unless `accounts.me()` has `linkPreviews`. Ask for few at a time, and again after an edit.
+ */
+export async function linkPreview(accounts: Requester, id: ChannelId, seq: number): Promise<LinkPreview | undefined> {
+  return accounts.request("GET", `/v1/channels/${checkId(id, "channel")}/messages/${checkNumber(seq, "seq")}/preview`);
 }
 
 /**

@@ -23,6 +23,8 @@ const seconds: Form<number> = {
   read: (value) => new Reader(value).varint(),
   write: (v, name) => varints(checkNumber(v, name)),
 };
+/** An empty value means 0. */
+const seq: Form<number> = { ...seconds, write: (v, name) => (checkNumber(v, name) ? varints(v) : new Uint8Array()) };
 const onOrOff: Form<boolean> = {
   read: ([byte]) => !!byte,
   write: (v, name) => varints(+checkType(v, name, "boolean")),
@@ -30,7 +32,7 @@ const onOrOff: Form<boolean> = {
 
 type Entry<T> = [id: number, form: Form<T>, fallback: T];
 
-const SETTINGS: { [K in keyof ChannelSettings]: Entry<ChannelSettings[K]> } = {
+const SETTINGS: { [K in keyof ChannelSettings]-?: Entry<Required<ChannelSettings>[K]> } = {
   name: [Setting.Name, text, ""],
   topic: [2, text, ""],
   avatar: [Setting.Avatar, text, ""],
@@ -40,15 +42,19 @@ const SETTINGS: { [K in keyof ChannelSettings]: Entry<ChannelSettings[K]> } = {
   rename: [7, role, "admin"],
   slowMode: [8, seconds, 0],
   hideHistory: [9, onOrOff, false],
+  archived: [Setting.Archived, onOrOff, false],
+  open: [13, onOrOff, false],
+  historyFrom: [14, seq, 0],
 };
 const ENTRIES = Object.entries(SETTINGS) as [keyof ChannelSettings, Entry<unknown>][];
 
-/** Reads the settings that a list has. With `isAll`, also the others. An empty or unknown value is the default. */
+/** Reads the settings that a list has. With `isAll`, also the others that are not optional. An empty or unknown value is the default. */
 function read(values: Attributes, isAll?: boolean): Partial<ChannelSettings> {
   const found: Record<string, unknown> = {};
   for (const [key, [id, form, fallback]] of ENTRIES) {
     const value = values.get(id);
-    if (value || isAll) found[key] = (value?.length ? form.read(value) : undefined) ?? fallback;
+    if (value || (isAll && id < Setting.Archived))
+      found[key] = (value?.length ? form.read(value) : undefined) ?? fallback;
   }
   return found;
 }

@@ -12,6 +12,8 @@ export interface GroupCard {
   readonly avatar: string;
   /** The number of members. */
   readonly members: number;
+  /** True if the group is archived, so that people can only read it. Otherwise it is missing. */
+  readonly archived?: boolean;
 }
 
 export interface Invitation {
@@ -70,6 +72,14 @@ export interface Directory {
   isListed(channel: ChannelId): Promise<boolean>;
   /** Shows an open group in {@link groups} while it has a name, or hides it. For admins and owners. */
   setListed(channel: ChannelId, isListed: boolean): Promise<void>;
+  /**
+   * Makes a private group open, for good. For owners, and not for encrypted groups. Those who join later can read the
+   * earlier messages only with `showsHistory`.
+   */
+  makeOpen(
+    channel: ChannelId,
+    options?: { readonly isListed?: boolean; readonly showsHistory?: boolean },
+  ): Promise<void>;
   /** Sets the user's photo: a square JPEG, PNG, GIF or WebP of about 256 pixels, up to 256 KiB. `null` removes it. */
   setPhoto(photo: Blob | null): Promise<Profile>;
   /** The same for a group, for those who may rename it. It changes the setting `avatar`. */

@@ -1,5 +1,5 @@
 import type { ConnectOptions, ThrongError } from "../api.js";
-import { checkId, checkNumber, checkType, demand } from "../base/arguments.js";
+import { checkFields, checkId, checkNumber, checkType, demand } from "../base/arguments.js";
 import { failure, thrown } from "../base/errors.js";
 import { httpAddressOf, request } from "../base/http.js";
 import { HTTP_MS_MAX } from "../base/limits.js";
@@ -12,12 +12,13 @@ import type { Directory, GroupCard, Newcomers, Webhook } from "./api.js";
 type Server = Pick<ConnectOptions, "token" | "url">;
 type Card = Pick<GroupCard, "id" | "members"> & Partial<GroupCard>;
 
-const cardOf = ({ id, name, topic, avatar, members }: Card): GroupCard => ({
+const cardOf = ({ id, name, topic, avatar, members, archived }: Card): GroupCard => ({
   id,
   name: name ?? "",
   topic: topic ?? "",
   avatar: avatar ?? "",
   members,
+  ...(archived && { archived }),
 });
 
 const channelPath = (id: string) => `/v1/channels/${checkId(id, "channel")}`;
@@ -92,6 +93,12 @@ export function httpDirectory({ token, url }: Server): Directory {
       !!(await call<{ settings: { listed?: boolean } }>(server, "GET", channelPath(id))).settings.listed,
     async setListed(id, isListed) {
       await call(server, "PATCH", channelPath(id), { listed: checkType(isListed, "isListed", "boolean") });
+    },
+    async makeOpen(id, options = {}) {
+      const { isListed = false, showsHistory = false } = checkFields(options, "options", ["isListed", "showsHistory"]);
+      const history = checkType(showsHistory, "showsHistory", "boolean") && { history_from: 0, hide_history: false };
+      const listed = checkType(isListed, "isListed", "boolean");
+      await call(server, "PATCH", channelPath(id), { open: true, listed, ...history });
     },
     setPhoto: async (photo) => profileOf(await putPhoto(server, "/v1/me", photo)),
     setGroupPhoto: async (id, photo) => void (await putPhoto(server, channelPath(id), photo)),

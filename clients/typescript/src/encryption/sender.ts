@@ -168,11 +168,11 @@ export class Sender {
   async #attempt(unsent: Unsent): Promise<void> {
     const { id, outbox, room } = this;
     const [{ engine }, { core }] = [room, this.device];
-    if (unsent.mentions) {
-      unsent.attributes = await engine.mentions.load(engine.channel(id), unsent.attributes, unsent.mentions);
-      unsent.mentions = undefined;
-    }
     try {
+      if (unsent.mentions) {
+        unsent.attributes = await engine.mentions.load(engine.channel(id), unsent.attributes, unsent.mentions);
+        unsent.mentions = undefined;
+      }
       // The engine may have forgotten an attempt of an earlier page, which the channel then shows.
       await room.run(() => (unsent.attempt ? core.follow(id) : this.#encrypt(unsent)));
     } catch (error) {

@@ -13,7 +13,7 @@ import { Timeline } from "./timeline.js";
 
 /** What the list shows of a group. */
 export interface Label {
-  readonly shown: Pick<ChannelInfo, "name" | "avatar" | "firstMembers">;
+  readonly shown: Pick<ChannelInfo, "name" | "avatar" | "firstMembers" | "isArchivedForAll">;
   /** The head of the channel when it was asked for, and how many of those events were not messages. */
   readonly head: number;
   readonly others: number;

@@ -145,7 +145,7 @@ export class Engine implements Session, Backend {
       this.touch(this.channel(id));
       this.pump();
     });
-    this.mentions = new Mentions((id) => this.members(id), options.findUser);
+    this.mentions = new Mentions(this, options.findUser);
     this.summaries = !!options.summaries;
     this.#firstScreen = new FirstScreen(this, options.url);
     if (options.lists) {

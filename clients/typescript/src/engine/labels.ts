@@ -67,7 +67,8 @@ export class Labels {
     const found = await this.rows.load(channel);
     const { settings }: Answer<"DESCRIBE"> = found.SETTINGS ?? (await engine.ask("DESCRIBE", { channel }, chan));
     const text = (id: Setting) => decodeText(settings.get(id) ?? new Uint8Array());
-    const shown = { name: text(Setting.Name), avatar: text(Setting.Avatar) };
+    const archived = !!settings.get(Setting.Archived)?.[0] && { isArchivedForAll: true };
+    const shown = { name: text(Setting.Name), avatar: text(Setting.Avatar), ...archived };
     if (shown.name) return { ...known, shown };
     const first = { channel, after: 0, limit: ROW_MEMBERS, list: MemberList.Present };
     const { members } = found.MEMBERS_PAGE ?? (await engine.ask("MEMBERS", first, chan));

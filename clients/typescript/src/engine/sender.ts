@@ -158,9 +158,11 @@ export class Sender {
     try {
       send.attributes = await this.#host.mentions.load(chan, send.attributes, send.mentions!);
       send.mentions = undefined;
-    } catch {
+    } catch (error) {
       if (this.#host.isClosed) return;
-      await new Promise((resolve) => setTimeout(resolve, MENTIONS_AGAIN_MS));
+      const { code, message } = error as ThrongError;
+      if (code !== "limit") await new Promise((resolve) => setTimeout(resolve, MENTIONS_AGAIN_MS));
+      else if (isOpen(send)) this.#giveUp(chan, send, { ...failure(code, "", "give up"), message }, false);
     }
     this.#lookups.delete(send);
     this.#host.pump();

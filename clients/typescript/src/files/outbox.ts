@@ -9,7 +9,7 @@
  */
 
 import type { SendOptions, SendOutcome, ThrongError } from "../api.js";
-import { checkId, checkIds, checkNumber, checkSendOptions, checkType, demand } from "../base/arguments.js";
+import { checkId, checkMentions, checkNumber, checkSendOptions, checkType, demand } from "../base/arguments.js";
 import { steadyNow } from "../base/clock.js";
 import { closed, failure, thrown } from "../base/errors.js";
 import type { Attachment } from "../client/attachments.js";
@@ -112,9 +112,9 @@ export class Files extends Source<readonly Entry[]> implements FileOutbox {
       first && isTogether && chosen.length === keys.length,
       "those of unsent files with one destination",
     );
-    const { replyTo, mentions = [] } = checkSendOptions(options);
+    const { replyTo, mentions } = checkSendOptions(options);
     checkNumber(replyTo ?? 0, "replyTo");
-    if (mentions !== "everyone") checkIds(mentions, "mentions");
+    checkMentions(mentions);
     const message = { key: newKey(), caption: checkType(caption, "caption", "string"), options };
     this.#saved.put(chosen.map((entry) => ({ ...entry, message })));
     this.set(this.snapshot.map((entry) => (chosen.includes(entry) ? { ...entry, message } : entry)));

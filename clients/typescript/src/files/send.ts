@@ -1,7 +1,8 @@
 /** Writes files into messages. */
 
 import type { Channel, SendOptions, SendOutcome } from "../api.js";
-import { checkNumber, checkSendOptions, demand } from "../base/arguments.js";
+import { checkMentions, checkNumber, checkSendOptions, demand, HERE } from "../base/arguments.js";
+import { HERE_MENTIONS_MAX } from "../base/limits.js";
 import { FILES, FILES_MAX, Field, ID_BYTES, WAVEFORM_MAX } from "../client/attachment-format.js";
 import type { Attachment } from "../client/attachments.js";
 import { encodeText, fromHex, varints, Writer } from "../wire/bytes.js";
@@ -24,14 +25,15 @@ export async function sendFiles(
   const {
     thread,
     alsoInChat,
-    mentions = [],
+    mentions,
     mentionNames = [],
     attributes = new Map<number, Uint8Array>(),
   } = checkSendOptions(options);
-  const room = [...attributes.values()].reduce(
-    (left, { length }) => left - length - 6,
-    ROOM - 4 * (mentions.length + mentionNames.length),
-  );
+  const people = checkMentions(mentions);
+  // A member's number takes up to 4 bytes, and 2 in the groups that are small enough for "here".
+  const count = mentions === "everyone" ? 1 : people.length + mentionNames.length;
+  const reserved = people.includes(HERE) ? 2 * HERE_MENTIONS_MAX + 2 : 4 * count;
+  const room = [...attributes.values()].reduce((left, { length }) => left - length - 6, ROOM - reserved);
   const messages: Uint8Array[][] = [];
   for (const file of files) {
     const entries = file.poster ? [entryOf(file), entryOf(file.poster, true)] : [entryOf(file)];

@@ -46,6 +46,8 @@ export const SILENT_ATTRIBUTE = 7;
 export const CALL_ATTRIBUTE = 8;
 /** The attribute of a notice that a backend has sent. */
 export const SYSTEM_ATTRIBUTE = 9;
+/** The attribute of a message whose mentions are the members who were online. */
+export const HERE_ATTRIBUTE = 10;
 /** Follows the number in {@link Attribute.Thread} if the reply is also in the chat. */
 export const ALSO_IN_CHAT = 1;
 /** The member number that mentions all members. */
@@ -137,4 +139,5 @@ export const bitsOf = (value: number, mask: number): number => (value & mask) / 
 export const enum Setting {
   Name = 1,
   Avatar = 3,
+  Archived = 12,
 }

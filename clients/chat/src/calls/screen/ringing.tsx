@@ -20,7 +20,7 @@ export function Ringing({ ring, isBusy }: { ring: Ring; isBusy: boolean }) {
   const phone = usePhone();
   const info = useView(session.client.channel(ring.channel).info);
   useView(session.people);
-  const name = session.people.nameOf(ring.caller);
+  const name = session.people.markedName(ring.caller);
   const login = session.people.profile(ring.caller)?.name;
   const kind = ring.isVideo ? t("video-call") : t("voice-call");
   const [mayDisturb, setMayDisturb] = useState(false);
