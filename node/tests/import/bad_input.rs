@@ -64,6 +64,17 @@ fn a_bad_archive_is_refused_with_its_file_and_line_before_anything_is_written() 
             ["\"import.jsonl\", line 3", "cut off"],
         ),
         (alone("import.jsonl", version.replace('1', "2")), ["line 1", "only 1 is known"]),
+        (
+            Export::default().with(
+                "import.jsonl",
+                Vec::from_iter(format!("\u{feff}{version}").encode_utf16().flat_map(u16::to_le_bytes)),
+            ),
+            ["is in UTF-16", "save it as UTF-8"],
+        ),
+        (
+            Export(original().0.into_iter().map(|(name, bytes)| (name.replace('é', "├⌐"), bytes)).collect()),
+            ["\"caf├⌐/\"", "\"café/\" is missing"],
+        ),
         (alone("result.json", "{}".to_owned()), ["not an export of Slack", "Mattermost"]),
         (alone("export.json", "{}".to_owned()).with("channels.jsonl", ""), ["COMPLETE", "has not finished"]),
     ] {

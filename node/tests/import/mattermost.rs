@@ -104,3 +104,55 @@ fn posts_are_sorted_and_teams_stay_apart() {
     assert_eq!(ann.transcript(&notes), ["ann: a note"]);
     assert_has(&import(&node, &two_teams().zip(dir.path()), &[]), &["chats written: 0; imported before: 4"]);
 }
+
+#[test]
+fn the_gaps_of_an_old_server_do_not_stop_its_import() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = start(dir.path(), "");
+    let user = |name: &str, more| {
+        let teams = json!([{"name": "red", "channels": [{"name": "old"}]}]);
+        (
+            "user",
+            with(json!({"username": name, "email": format!("{name}@example.org"), "teams": teams}), more),
+        )
+    };
+    let words = |user: &str, message: &str| json!({"user": user, "create_at": 1_553_000_000_000_u64, "message": message});
+    let post = |channel: &str, it| ("post", with(it, json!({"team": "red", "channel": channel})));
+    let direct = |it, members| ("direct_post", with(it, json!({"channel_members": members})));
+    let folder = "2021/abcdefghijklmnopqrstuvwxyz";
+    let files = json!([{"path": format!("{folder}/menü.txt")}, {"path": "2021/lost.txt"}]);
+    let records = [
+        ("version", json!(1)),
+        ("channel", json!({"team": "red", "name": "old", "type": "P", "deleted_at": 1})),
+        user("playbooks", json!({"email": "playbooks@localhost"})),
+        user("gus", json!({"roles": "system_guest"})),
+        user("ann", json!({})),
+        user("dan", json!({"delete_at": 1})),
+        post("old", with(words("ann", "the menu"), json!({"attachments": files}))),
+        post("unknown", words("ann", "of a channel that was not exported")),
+        direct(words("dan", "from a former colleague"), json!(["ann", "ann"])),
+        direct(words("ann", "to someone"), json!([])),
+        direct(words("gus", "to someone else"), json!([])),
+    ];
+    let export = Export::default()
+        .with("import.jsonl", lines(&records))
+        .with(&format!("data/{folder}/men├╝.txt"), "soup");
+    assert_has(
+        &import(&node, &export.zip(dir.path()), &[]),
+        &[
+            "messages 5 2 3",
+            "files 2 1 1",
+            "2, the export does not say who was in",
+            "1, the export has posts, but not",
+        ],
+    );
+    let [mut ann, mut gus] = ["ann", "gus"].map(|name| claim(&node, name));
+    assert_eq!(gus.get("/v1/me")["guest"], true);
+    let (old, _) = ann.await_chat("old");
+    let described = ann.get(&old);
+    assert_eq!([&described["role"], &described["settings"]["archived"]], [&json!("owner"), &json!(true)]);
+    assert_eq!(ann.messages(&old)[0]["files"][0]["name"], "menü.txt");
+    let dan = ann.get("/v1/users?name=dan")["users"][0]["id"].clone();
+    let (direct, _) = ann.await_chat(text(&dan));
+    assert_eq!(ann.transcript(&direct), ["dan: from a former colleague"]);
+}

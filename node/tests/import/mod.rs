@@ -4,8 +4,10 @@ mod bad_input;
 mod interrupted;
 mod links;
 mod mattermost;
+mod opened;
 mod own_export;
 mod slack;
+mod slack_variants;
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};

@@ -97,6 +97,8 @@ fn an_export_has_the_same_messages_after_an_import_and_keeps_its_secrets() {
     ben.must("POST", &messages, json!({"data": "/wA=", "silent": true}));
     let photo = old.path().join("photo.png");
     image::RgbImage::new(40, 30).save(&photo).expect("written");
+    let empty = old.path().join("empty.txt");
+    fs::write(&empty, "").expect("written");
     let direct = ann.open(&ben);
     ben.write(&direct, "just us");
     let mut send = rig::program();
@@ -111,6 +113,8 @@ fn an_export_has_the_same_messages_after_an_import_and_keeps_its_secrets() {
         &node.websocket(),
         "--file",
         path(&photo),
+        "--file",
+        path(&empty),
     ]);
     let sent = rig::run(&mut send);
     assert_eq!(sent.code, Some(0), "{}", sent.stderr);
@@ -126,9 +130,15 @@ fn an_export_has_the_same_messages_after_an_import_and_keeps_its_secrets() {
     fs::write(&events, String::from_iter(whole.split_inclusive('\n').take(5))).expect("written");
     refuse(&node, &exported, &[], &["events.jsonl", "cut off"]);
     fs::write(&events, whole).expect("written");
+    let file =
+        fs::read_dir(events.with_file_name("files")).expect("there").flatten().next().expect("a file").path();
+    let whole = fs::read(&file).expect("there");
+    fs::write(&file, "other").expect("written");
+    refuse(&node, &exported, &[], &["is cut off or damaged"]);
+    fs::write(&file, whole).expect("written");
     assert_has(
         &import(&node, &exported, &[]),
-        &["people 4 4 0", "messages 7 6 1", "files 1 1 0", "1, it was deleted"],
+        &["people 4 4 0", "messages 7 6 1", "files 2 2 0", "1, it was deleted"],
     );
     export(&node, &again);
     assert_eq!(chats(&again), chats(&exported));

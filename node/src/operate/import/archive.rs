@@ -108,6 +108,12 @@ impl Archive {
             .take_while(move |name| name.starts_with(&start))
     }
 
+    /// The name of the file that begins like this, unless there are several.
+    pub(super) fn only(&self, start: &str) -> Option<&str> {
+        let mut names = self.names(start);
+        names.next().filter(|_| names.next().is_none())
+    }
+
     /// The size of a file; `None` if there is no such file.
     pub(super) fn size(&self, name: &str) -> Option<u64> {
         self.files.get(&normal(name)).map(|entry| entry.size)

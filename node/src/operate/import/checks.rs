@@ -47,21 +47,28 @@ impl Checks<'_> {
             };
             let label = format!("{name} ({})", report.describe(chat.place));
             let is_unused = chat.class == ChannelClass::Direct && chat.records.is_empty();
+            // Half of such a chat may lack the event that hides its messages from newcomers.
+            let must_be_whole =
+                chat.class == ChannelClass::Open && chat.records.iter().any(|record| record.kind.hides());
             let planned =
                 plan::plan(self.context, spool, &mut chat).map_err(|error| error.context(label.clone()))?;
             let Plan { channel, class, fingerprint, last, .. } = planned.plan;
             let mut fate = Fate::LeftOut("it has no messages, or no members");
             let mut state = ChatState::default();
-            if !is_unused && last.0 > Seq(0) {
+            if matches!(chat.fate, Fate::LeftOut(_)) {
+                fate = chat.fate;
+            } else if !is_unused && last.0 > Seq(0) {
                 state = self.server.append(
                     &Import { channel, class, plan: fingerprint, after: Seq(0), events: Vec::new() },
                     last,
                 )?;
                 self.check(&planned, state).map_err(|error| error.context(label.clone()))?;
-                fate = if state.is_foreign {
-                    Fate::LeftOut("the server has that chat already")
-                } else {
-                    chat.fate
+                fate = match state {
+                    ChatState { is_foreign: false, .. } => chat.fate,
+                    ChatState { is_unfinished: true, .. } if must_be_whole => Fate::LeftOut(
+                        "it has hidden messages, so only the import that has begun it can open it",
+                    ),
+                    _ => Fate::LeftOut("the server has that chat already"),
                 };
             }
             let overall = Some(fate).filter(|fate| matches!(fate, Fate::LeftOut(_)));
@@ -70,7 +77,7 @@ impl Checks<'_> {
                 .fates
                 .into_iter()
                 .try_for_each(|(item, place, fate)| report.settle(item, place, overall.unwrap_or(fate)))?;
-            if overall.is_none() || state.is_unfinished {
+            if overall.is_none() || (state.is_unfinished && !must_be_whole) {
                 jobs.push(Job { label, plan: planned.plan, state });
             }
         }
@@ -142,7 +149,7 @@ fn merged(
                 Some(one) => {
                     chat.id = ChannelId::direct_in(server.tenant, one, users.next_back().unwrap_or(one))
                 }
-                None => bail!("{}: the direct chat has no members", report.describe(chat.place)),
+                None => chat.fate = Fate::LeftOut("the export does not say who was in that chat"),
             }
         }
         match by_id.get_mut(&chat.id) {

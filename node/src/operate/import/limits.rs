@@ -34,3 +34,7 @@ pub(super) const REQUEST_TIME_MAX: Duration = Duration::from_mins(10);
 /// How long the host of a linked file may be silent, and how often it may redirect.
 pub(super) const DOWNLOAD_SILENCE_MAX: Duration = Duration::from_secs(60);
 pub(super) const REDIRECTS_MAX: usize = 5;
+
+/// How often that host may ask for a pause before one file, and for how long.
+pub(super) const DOWNLOAD_PAUSES_MAX: usize = 5;
+pub(super) const DOWNLOAD_PAUSE_MAX: Duration = Duration::from_mins(2);

@@ -4,17 +4,19 @@
 use std::fs::{self, File};
 use std::io::Write;
 use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use axum::http::{HeaderMap, StatusCode, header};
 use http_body_util::BodyExt;
 use tempfile::NamedTempFile;
 use throng_outbound::Endpoint;
 use tokio::runtime::{Builder, Runtime};
-use tokio::time::timeout;
+use tokio::time::{sleep, timeout};
 use url::Url;
 
-use super::limits::{DOWNLOAD_SILENCE_MAX, REDIRECTS_MAX};
+use super::limits::{DOWNLOAD_PAUSE_MAX, DOWNLOAD_PAUSES_MAX, DOWNLOAD_SILENCE_MAX, REDIRECTS_MAX};
 use super::report::Fate;
 use super::source::Attachment;
 use crate::checksum::sha256;
@@ -24,6 +26,9 @@ pub(super) struct Links {
     /// Hosts that need neither TLS nor a public address.
     private_origins: Vec<Url>,
     runtime: Runtime,
+    /// Whether any link has led to its file, and whether any has not.
+    has_found: AtomicBool,
+    has_missed: AtomicBool,
 }
 
 enum Fetched {
@@ -36,7 +41,24 @@ impl Links {
     pub(super) fn new(folder: &Path, private_origins: &[Url]) -> Result<Self> {
         fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
         let runtime = Builder::new_current_thread().enable_all().build()?;
-        Ok(Self { folder: folder.to_owned(), private_origins: private_origins.to_vec(), runtime })
+        Ok(Self {
+            folder: folder.to_owned(),
+            private_origins: private_origins.to_vec(),
+            runtime,
+            has_found: AtomicBool::new(false),
+            has_missed: AtomicBool::new(false),
+        })
+    }
+
+    /// Fails if all files are gone. That has one cause, and no later run could add them to their messages.
+    pub(super) fn check_some_work(&self) -> Result<()> {
+        ensure!(
+            self.has_found.load(Ordering::Relaxed) || !self.has_missed.load(Ordering::Relaxed),
+            "no link leads to its file, as when the export's token is revoked; export again, delete the files *.gone in {} \
+             to try again, or leave out --fetch-files to import without the files",
+            self.folder.display()
+        );
+        Ok(())
     }
 
     pub(super) fn path(&self, file: &Attachment) -> PathBuf {
@@ -63,12 +85,19 @@ impl Links {
                 }
             }
         }
-        Ok(if path.exists() { Fate::Imported } else { Fate::LeftOut("its link no longer leads to it") })
+        if path.exists() {
+            self.has_found.store(true, Ordering::Relaxed);
+            return Ok(Fate::Imported);
+        }
+        self.has_missed.store(true, Ordering::Relaxed);
+        Ok(Fate::LeftOut("its link no longer leads to it"))
     }
 
     async fn download(&self, file: &Attachment, bytes_max: u64) -> Result<Fetched> {
         let Ok(mut url) = Url::parse(&file.url) else { return Ok(Fetched::Forbidden) };
-        for _ in 0..=REDIRECTS_MAX {
+        let mut redirects = 0;
+        let mut pauses = 0;
+        while redirects <= REDIRECTS_MAX {
             let is_trusted = self.private_origins.iter().any(|trusted| trusted.origin() == url.origin());
             let endpoint =
                 if is_trusted { Endpoint::new } else { Endpoint::public }(url.as_str(), HeaderMap::new());
@@ -79,6 +108,13 @@ impl Links {
             let status = response.status();
             if let Some(next) = response.headers().get(header::LOCATION).filter(|_| status.is_redirection()) {
                 url = url.join(next.to_str()?)?;
+                redirects += 1;
+            } else if let Some(pause) = pause_in(response.headers())
+                && status == StatusCode::TOO_MANY_REQUESTS
+                && pauses < DOWNLOAD_PAUSES_MAX
+            {
+                sleep(pause).await;
+                pauses += 1;
             } else if status.is_server_error() || status == StatusCode::TOO_MANY_REQUESTS {
                 bail!("its host answers {status}");
             } else if status == StatusCode::OK {
@@ -116,4 +152,10 @@ impl Links {
         copy.as_file().sync_data()?;
         Ok(Some((copy, size)))
     }
+}
+
+/// The pause that a host asks for, unless it is too long.
+fn pause_in(headers: &HeaderMap) -> Option<Duration> {
+    let seconds = headers.get(header::RETRY_AFTER)?.to_str().ok()?.parse().ok()?;
+    Some(Duration::from_secs(seconds)).filter(|pause| *pause <= DOWNLOAD_PAUSE_MAX)
 }

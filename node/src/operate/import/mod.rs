@@ -95,6 +95,7 @@ fn import(
     let mut batches = Spool::new()?;
     let checks = Checks { context: &context, server: &server, status, skips_existing: args.skip_existing };
     let mut jobs = checks.jobs(source.chats, &mut batches, &mut source.report)?;
+    files.links.as_ref().map_or(Ok(()), Links::check_some_work)?;
     let table = source.report.finish()?;
     let planned = jobs.len();
     jobs.retain(|job| job.state.head == 0 || job.state.is_unfinished);

@@ -1,6 +1,6 @@
 //! Gives the people of an export valid names, and finds their accounts.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashSet;
 
 use anyhow::{Context, Result, ensure};
 use throng_api_core::{Address, DisplayName, Name};
@@ -14,6 +14,9 @@ use super::source::{PersonNo, Source};
 
 /// Characters of a display name.
 const DISPLAY_NAME_CHARS: usize = 64;
+
+const SHARED_ADDRESS: Fate =
+    Fate::Changed("another person of the export has the same address, so they have none");
 
 /// The users that the people of the source are on the server.
 pub(super) struct Directory {
@@ -29,34 +32,33 @@ impl Directory {
     pub(super) fn plan(source: &mut Source, server: &Server) -> Result<Self> {
         let mut newcomers = Vec::new();
         let mut names = HashSet::new();
-        let mut addresses = HashMap::new();
-        let mut positions = Vec::new();
-        for (person, _) in &source.people {
-            let needs_account = person.user.is_none() || !person.name.is_empty();
-            positions.push(needs_account.then(|| {
-                let person = valid(person, &mut names);
-                // An address has one account.
-                let first = person
-                    .address
-                    .clone()
-                    .map(|address| *addresses.entry(address).or_insert(newcomers.len()));
-                first.filter(|first| *first < newcomers.len()).unwrap_or_else(|| {
-                    newcomers.push(person);
-                    newcomers.len() - 1
-                })
-            }));
+        let mut addresses = HashSet::new();
+        let mut positions = vec![None; source.people.len()];
+        // Of those who share a name or an address, the first one gets it. That must be one who can log in.
+        let mut people = Vec::from_iter(source.people.iter().map(|(person, _)| person).zip(&mut positions));
+        people.sort_by_key(|(person, _)| (person.is_disabled, person.is_guest));
+        for (person, position) in people {
+            if person.user.is_none() || !person.name.is_empty() {
+                let mut person = valid(person, &mut names);
+                // An address has one account. Two people may have shared it, and must not get each other's chats.
+                let is_shared =
+                    person.address.take_if(|address| !addresses.insert(address.clone())).is_some();
+                *position = Some((newcomers.len(), is_shared));
+                newcomers.push(person);
+            }
         }
         let placed = server.place(&newcomers, false)?;
         let mut users = Vec::new();
         for ((person, place), position) in source.people.iter().zip(positions) {
-            let Some(position) = position else {
+            let Some((position, is_shared)) = position else {
                 users.push((person.user.as_deref().unwrap_or_default().parse()?, String::new()));
                 source.report.settle(Item::Person, *place, Fate::Imported)?;
                 continue;
             };
             let account = placed.get(position).context("the node's answer lacks an account")?;
             users.push((account.user.parse()?, account.name.clone()));
-            source.report.settle(Item::Person, *place, fate(person, &newcomers[position], account))?;
+            let fate = if is_shared { SHARED_ADDRESS } else { fate(person, &newcomers[position], account) };
+            source.report.settle_person(*place, fate, &person.name, &account.name)?;
         }
         Ok(Self { users, newcomers, placed })
     }
@@ -79,8 +81,6 @@ impl Directory {
 fn fate(given: &Person, valid: &Person, account: &Placed) -> Fate {
     if account.is_matched {
         Fate::Changed("an account with their address or id exists already, and gets their messages")
-    } else if valid.source != given.source {
-        Fate::Changed("another person of the export has the same address, and gets their messages")
     } else if !account.name.eq_ignore_ascii_case(&given.name) && !given.is_bot {
         Fate::Changed("their name is taken or not allowed, so they have another one")
     } else if valid.address.is_none() && !given.is_bot && !given.is_disabled {

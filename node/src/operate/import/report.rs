@@ -6,7 +6,7 @@ use std::fs::File;
 use std::io::{BufWriter, Write};
 
 use anyhow::{Context, Result, ensure};
-use serde_json::json;
+use serde_json::{Value, json};
 
 /// A kind of record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -93,17 +93,33 @@ impl Report {
     }
 
     pub(super) fn settle(&mut self, item: Item, place: Place, fate: Fate) -> Result<()> {
+        self.settle_with(item, place, fate, &[])
+    }
+
+    /// Also lists the name that the person had in the export, and that of their account.
+    pub(super) fn settle_person(
+        &mut self,
+        place: Place,
+        fate: Fate,
+        name: &str,
+        account: &str,
+    ) -> Result<()> {
+        self.settle_with(Item::Person, place, fate, &[("name", name), ("account", account)])
+    }
+
+    fn settle_with(&mut self, item: Item, place: Place, fate: Fate, fields: &[(&str, &str)]) -> Result<()> {
         self.fates.entry((item, fate)).or_insert((0, place)).0 += 1;
         let (Some(list), Fate::Changed(reason) | Fate::LeftOut(reason)) = (&mut self.list, fate) else {
             return Ok(());
         };
-        let line = json!({
+        let mut line = json!({
             "file": self.files[place.file as usize],
             "line": place.line,
             "kind": item.plural(),
             "imported": matches!(fate, Fate::Changed(_)),
             "reason": reason,
         });
+        fields.iter().for_each(|&(field, text)| line[field] = Value::from(text));
         writeln!(list, "{line}").context("cannot write the --report")
     }
 

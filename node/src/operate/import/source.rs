@@ -29,7 +29,7 @@ pub(super) struct Chat {
     /// That of a direct chat follows from its members.
     pub(super) id: ChannelId,
     pub(super) class: ChannelClass,
-    /// As they are now, except that `hides_history` is as it was at first.
+    /// As they are now, except that `hides_history` and `history_from` are as they were at first.
     pub(super) settings: ChannelSettings,
     /// Unix microseconds, if known.
     pub(super) created_us: Option<u64>,
@@ -64,6 +64,8 @@ pub(super) enum Kind {
     Role = 6,
     /// From here on, the history is hidden from those who join.
     Hide = 7,
+    /// From here on, those who join cannot read the records whose keys are below `target`.
+    HideEarlier = 8,
 }
 
 impl Kind {
@@ -73,8 +75,13 @@ impl Kind {
             Self::Reaction => Item::Reaction,
             Self::Pin => Item::Pin,
             Self::Join | Self::Leave | Self::Role => Item::Membership,
-            Self::Hide => Item::Other,
+            Self::Hide | Self::HideEarlier => Item::Other,
         }
+    }
+
+    /// Whether it changes what those who join can read.
+    pub(super) fn hides(self) -> bool {
+        matches!(self, Self::Hide | Self::HideEarlier)
     }
 }
 
@@ -199,6 +206,9 @@ impl Source {
     /// For systems whose groups need no owner: takes former staff out of all groups, and gives each group an owner who can log in.
     pub(super) fn appoint_owners(&mut self) {
         let person = |number: &PersonNo| &self.people[*number as usize].0;
+        let first_colleague = (0..self.people.len() as PersonNo).find(|number| {
+            matches!(person(number), Person { is_bot: false, is_disabled: false, is_guest: false, .. })
+        });
         for chat in self.chats.iter_mut().filter(|chat| chat.class != ChannelClass::Direct) {
             chat.members.retain(|number, _| !person(number).is_disabled && !person(number).is_bot);
             chat.members
@@ -208,6 +218,14 @@ impl Source {
             let colleagues = chat.members.iter_mut().filter(|(number, _)| !person(number).is_guest);
             if let Some((_, role)) = colleagues.rev().max_by_key(|(_, role)| **role) {
                 *role = Role::Owner;
+            } else if let Some(number) = first_colleague
+                && chat.class == ChannelClass::Open
+                && !chat.records.is_empty()
+            {
+                // The directory has no groups without members, so no one would find its history.
+                chat.members.insert(number, Role::Owner);
+                chat.fate =
+                    Fate::Changed("no colleague is left in it, so the export's first one is its owner");
             }
         }
     }
@@ -242,12 +260,6 @@ impl Chat {
             members: BTreeMap::new(),
             records: Vec::new(),
         }
-    }
-
-    /// Lets only the owner write, as in an archived channel.
-    pub(super) fn archive(&mut self) {
-        self.settings.rules.post = Role::Owner;
-        self.fate = Fate::Changed("it was archived, so only its owner may write");
     }
 
     /// Makes an open group private, because not everyone could see its team.

@@ -1,5 +1,6 @@
 //! The members of a chat while its events are planned. They change as they will on the server.
 
+use std::cmp::Reverse;
 use std::collections::HashMap;
 
 use anyhow::Result;
@@ -18,6 +19,8 @@ pub(super) struct Member {
     pub(super) is_present: bool,
     /// The member cannot refer to earlier events.
     pub(super) floor: Seq,
+    /// The event with which they last left.
+    left: Option<Seq>,
     role: Role,
     restriction: Restriction,
 }
@@ -29,6 +32,9 @@ pub(super) struct Members {
     /// The chat's settings, until its first member has set them.
     settings: Option<ChannelSettings>,
     hides_history: bool,
+    history_from: Seq,
+    /// Whether the chat has yet to be archived.
+    awaits_archiving: bool,
     present: usize,
     /// The most members at any time.
     pub(super) most: usize,
@@ -40,8 +46,10 @@ impl Members {
         Self {
             all: HashMap::new(),
             first_roles: HashMap::new(),
+            awaits_archiving: settings.as_ref().is_some_and(|it| it.rules.is_archived),
             settings,
             hides_history: false,
+            history_from: Seq(0),
             present: 0,
             most: 0,
         }
@@ -62,14 +70,26 @@ impl Members {
         }
         let number = MemberNo(self.all.len() as u32 + 1);
         let role = if self.all.is_empty() { Role::Owner } else { Role::Member };
-        let new = Member { number, is_present: true, floor: Seq(0), role, restriction: Restriction::None };
+        let new = Member {
+            number,
+            is_present: true,
+            floor: Seq(0),
+            left: None,
+            role,
+            restriction: Restriction::None,
+        };
         let member = self.all.entry(user).or_insert(new);
         let seq = events.push(
             member.number,
             own(EventKind::JOINED, Membership { user, member: member.number }.encode()),
         )?;
         member.is_present = true;
-        member.floor = if self.hides_history { seq } else { Seq(0) };
+        // SPEC W-SET-8 and W-SET-16
+        member.floor = match member.left {
+            _ if self.hides_history => seq,
+            Some(left) if left >= self.history_from => member.floor.min(self.history_from),
+            _ => self.history_from,
+        };
         if matches!(member.restriction, Restriction::Banned(_)) {
             member.restriction = Restriction::None;
         }
@@ -92,9 +112,9 @@ impl Members {
         member.is_present = false;
         member.role = member.role.min(Role::Member);
         self.present -= 1;
-        events
-            .push(member.number, own(EventKind::LEFT, Membership { user, member: member.number }.encode()))
-            .map(drop)
+        let left = own(EventKind::LEFT, Membership { user, member: member.number }.encode());
+        member.left = Some(events.push(member.number, left)?);
+        Ok(())
     }
 
     pub(super) fn set_role(&mut self, events: &mut Events<'_>, user: UserId, role: Role) -> Result<()> {
@@ -130,12 +150,36 @@ impl Members {
         is_hidden: bool,
     ) -> Result<()> {
         if self.hides_history != is_hidden {
-            let member = self.join(events, by)?;
+            self.configure(events, by, Setting::HideHistory(is_hidden))?;
             self.hides_history = is_hidden;
-            let change = Setting::write_all(&[Setting::HideHistory(is_hidden)]).expect("one flag fits");
-            events.push(member.number, changed(&change))?;
         }
         Ok(())
+    }
+
+    /// Keeps the events before `from` from those who join from now on.
+    pub(super) fn hide_earlier(&mut self, events: &mut Events<'_>, by: UserId, from: Seq) -> Result<()> {
+        if self.history_from != from {
+            self.configure(events, by, Setting::HistoryFrom(from))?;
+            self.history_from = from;
+        }
+        Ok(())
+    }
+
+    /// Archives the chat, if its export says so. The member with the highest role does it, or `otherwise` if all have left.
+    pub(super) fn archive(&mut self, events: &mut Events<'_>, otherwise: UserId) -> Result<()> {
+        if std::mem::take(&mut self.awaits_archiving) {
+            let present = self.all.iter().filter(|(_, member)| member.is_present);
+            let highest = present.max_by_key(|(_, member)| (member.role, Reverse(member.number)));
+            let by = highest.map_or(otherwise, |(user, _)| *user);
+            self.configure(events, by, Setting::Archived(true))?;
+        }
+        Ok(())
+    }
+
+    fn configure(&mut self, events: &mut Events<'_>, by: UserId, setting: Setting) -> Result<()> {
+        let member = self.join(events, by)?;
+        let change = Setting::write_all(&[setting]).expect("one number fits");
+        events.push(member.number, changed(&change)).map(drop)
     }
 }
 
@@ -147,7 +191,7 @@ fn changed(settings: &Attributes) -> Content {
     own(EventKind::SETTINGS, Bytes::copy_from_slice(settings.as_ref().as_bytes()))
 }
 
-/// Returns the settings with texts that the server stores as they are. The history is hidden by a later event.
+/// Returns the settings with texts that the server stores as they are. Later events hide the history, and archive the chat.
 fn storable(settings: ChannelSettings) -> ChannelSettings {
     let line = |text: &str| legible(text.replace(char::is_control, " ").trim()).unwrap_or_default();
     let cut = |text: String, bytes_max| text[..text.floor_char_boundary(bytes_max)].trim().into();
@@ -155,7 +199,7 @@ fn storable(settings: ChannelSettings) -> ChannelSettings {
         name: cut(line(&settings.name), NAME_MAX),
         topic: cut(Vec::from_iter(settings.topic.lines().map(line)).join("\n"), TOPIC_MAX),
         avatar: cut(line(&settings.avatar), AVATAR_MAX),
-        rules: Rules { hides_history: false, ..settings.rules },
+        rules: Rules { hides_history: false, is_archived: false, ..settings.rules },
         ..settings
     };
     ChannelSettings::read(settings.write().as_ref())

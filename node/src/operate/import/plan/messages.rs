@@ -6,7 +6,7 @@ use anyhow::Result;
 use bytes::Bytes;
 use throng_wire::attributes::EVERYONE;
 use throng_wire::emoji::is_same;
-use throng_wire::limits::{FILES_MAX, MEMBER_EMOJI_MAX, MENTIONS_MAX, MESSAGE_EMOJI_MAX, PINS_MAX};
+use throng_wire::limits::{FILES_MAX, MEMBER_EMOJI_MAX, MESSAGE_EMOJI_MAX, PINS_MAX};
 use throng_wire::{Attributes, AttributesRef, Content, EventKind, MemberNo, Reaction, Seq, UserId};
 
 use super::Planner;
@@ -83,7 +83,7 @@ impl Planner<'_> {
         if let Some(quoted) = known(record.quote) {
             attributes = attributes.with_reply_to(quoted.seq)?;
         }
-        let attributes = attributes.with_mentions(&self.mentions(record, files.len()))?;
+        let attributes = attributes.with_mentions(&self.mentions(record, files.len(), &attributes))?;
         let is_edited = record.is_edited && !third && !record.is_notice;
         let (seq, count) = self.push_parts((member.number, user), (&attributes, &body, &files), is_edited)?;
         self.messages.all.insert(record.key, Posted { seq, first: thread.unwrap_or(seq), is_deleted });
@@ -123,7 +123,7 @@ impl Planner<'_> {
         Ok((body, files))
     }
 
-    fn mentions(&self, record: &Record, files: usize) -> Vec<MemberNo> {
+    fn mentions(&self, record: &Record, files: usize, attributes: &Attributes) -> Vec<MemberNo> {
         let members = record
             .mentions
             .iter()
@@ -133,7 +133,8 @@ impl Planner<'_> {
         );
         let has_many_files =
             files > FILES_MAX / 2 && record.files.iter().any(|file| file.description.is_none());
-        all.into_iter().take(if has_many_files { MENTIONS_WITH_FILES_MAX } else { MENTIONS_MAX }).collect()
+        let most = if has_many_files { MENTIONS_WITH_FILES_MAX } else { attributes.as_ref().mentions_max() };
+        all.into_iter().take(most).collect()
     }
 
     /// Returns the number of the first message, and how many it took.

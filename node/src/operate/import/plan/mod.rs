@@ -11,9 +11,9 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use anyhow::{Context as _, Result};
 use throng_ops::import::Limits;
-use throng_wire::UserId;
 use throng_wire::event::Standing;
 use throng_wire::frame::{ChannelClass, Role};
+use throng_wire::{Seq, UserId};
 
 use self::events::Events;
 pub(super) use self::events::{Batch, Plan};
@@ -57,6 +57,8 @@ struct Planner<'a> {
     threads: HashSet<u64>,
     /// The two users of a direct chat, who may be the same.
     pair: Option<[UserId; 2]>,
+    /// The key of each record, and the number at which its events begin. Only [`Kind::HideEarlier`] needs them.
+    starts: Option<Vec<(u64, Seq)>>,
     fates: Vec<(Item, Place, Fate)>,
 }
 
@@ -85,17 +87,25 @@ pub(super) fn plan(context: &Context<'_>, spool: &mut Spool, chat: &mut Chat) ->
             .zip(roles.keys().next_back())
             .map(|(one, other)| [*one, *other])
             .filter(|_| is_direct),
+        starts: records.iter().any(|record| record.kind == Kind::HideEarlier).then(Vec::new),
         fates: Vec::new(),
     };
     let times = records.first().map(|it| it.time_us).into_iter().chain(chat.created_us);
     planner.events.advance(times.min().unwrap_or(context.oldest_us).min(context.limits.now_ms * 1_000));
     planner.begin(chat, &roles, &records)?;
     let last = HashMap::<_, _>::from_iter(records.iter().map(user_of).zip(0..));
+    // An archived chat takes only changes of members and settings.
+    let last_content = records
+        .iter()
+        .rposition(|it| matches!(it.kind, Kind::Message | Kind::Deleted | Kind::Reaction | Kind::Pin));
     let mut oldest_ms = None;
     for (indexed, position) in records.iter().zip(0_usize..) {
         let user = user_of(indexed);
         if planner.add(indexed, user)? && indexed.kind == Kind::Message {
             oldest_ms.get_or_insert(indexed.time_us / 1_000);
+        }
+        if Some(position) >= last_content {
+            planner.members.archive(&mut planner.events, user)?;
         }
         if !is_direct && last[&user] == position && !roles.contains_key(&user) {
             planner.members.leave(&mut planner.events, user)?;
@@ -104,16 +114,22 @@ pub(super) fn plan(context: &Context<'_>, spool: &mut Spool, chat: &mut Chat) ->
     for (&user, &role) in roles.iter().filter(|_| !is_direct) {
         planner.members.join(&mut planner.events, user)?;
         planner.members.set_role(&mut planner.events, user, role)?;
+        planner.members.archive(&mut planner.events, user)?;
     }
     let members = (planner.members.most, planner.members.ever());
     Ok(Planned { plan: planner.events.finish()?, fates: planner.fates, members, oldest_ms })
 }
 
 impl Context<'_> {
+    fn is_in_future(&self, time_us: u64) -> bool {
+        time_us / 1_000 > self.limits.now_ms
+    }
+
     /// Returns why a record is left out because of its time.
     fn excuse(&self, record: &Indexed) -> Option<&'static str> {
         match record.kind {
-            _ if record.time_us / 1_000 > self.limits.now_ms => Some("its time is in the future"),
+            kind if kind.hides() => None,
+            _ if self.is_in_future(record.time_us) => Some("its time is in the future"),
             Kind::Message | Kind::Deleted if record.time_us < self.since_us => {
                 Some("it is older than --since")
             }
@@ -134,8 +150,7 @@ impl Planner<'_> {
         }
         // A group with hidden history must tell those who were there from those who came later. In others, a former member
         // appears only with their first message.
-        let hides =
-            chat.settings.rules.hides_history || records.iter().any(|record| record.kind == Kind::Hide);
+        let hides = chat.settings.rules.hides_history || records.iter().any(|record| record.kind.hides());
         let everyone = BTreeMap::from_iter(
             first_kinds.keys().filter(|_| hides).map(|user| (*user, Role::Member)).chain(roles.clone()),
         );
@@ -161,6 +176,9 @@ impl Planner<'_> {
     /// Plans one record, and returns whether it is imported.
     fn add(&mut self, indexed: &Indexed, user: UserId) -> Result<bool> {
         let record: Record = self.context.records.get(indexed.span)?;
+        if let Some(starts) = &mut self.starts {
+            starts.push((record.key, self.events.head().next()));
+        }
         let noted = self.fates.len();
         let fate = match self.context.excuse(indexed) {
             Some(reason) => Fate::LeftOut(reason),
@@ -176,7 +194,9 @@ impl Planner<'_> {
     }
 
     fn apply(&mut self, record: &Record, user: UserId) -> Result<Fate> {
-        self.events.advance(record.time_us);
+        if !self.context.is_in_future(record.time_us) {
+            self.events.advance(record.time_us);
+        }
         let Self { members, events, .. } = self;
         match record.kind() {
             Kind::Message | Kind::Deleted => return self.message(record, user),
@@ -186,6 +206,12 @@ impl Planner<'_> {
             Kind::Join => drop(members.join(events, user)?),
             Kind::Leave => members.leave(events, user)?,
             Kind::Hide => members.hide_history(events, user, !record.is_undone)?,
+            Kind::HideEarlier if record.target == 0 => members.hide_earlier(events, user, Seq(0))?,
+            Kind::HideEarlier => {
+                let first = self.starts.iter().flatten().find(|(key, _)| *key >= record.target);
+                let &(_, from) = first.context("\"history_from\" is later than its event")?;
+                members.hide_earlier(events, user, from)?;
+            }
             Kind::Role => {
                 let Standing { role, restriction, .. } =
                     Standing::decode(&record.body).context("a role is malformed")?;

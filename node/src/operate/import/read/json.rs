@@ -20,7 +20,7 @@ pub(super) struct Files<'a> {
 }
 
 impl Files<'_> {
-    /// Passes each object of a file that has one list.
+    /// Passes each object of a file that has one list. Programs in Go write an empty one as `null`.
     pub(super) fn list(
         &mut self,
         name: &str,
@@ -33,10 +33,10 @@ impl Files<'_> {
             .archive
             .read(name, |file| text::read_bytes(file, DOCUMENT_BYTES_MAX).with_context(quoted))?;
         let text = text::decode(&bytes).with_context(quoted)?;
-        let records: Vec<&RawValue> = serde_json::from_str(&text).with_context(quoted)?;
+        let records: Option<Vec<&RawValue>> = serde_json::from_str(&text).with_context(quoted)?;
         let mut place = Place { file: self.source.report.file(name), line: 1 };
         let mut counted = 0;
-        for record in records {
+        for record in records.into_iter().flatten() {
             let offset = record.get().as_ptr().addr() - text.as_ptr().addr();
             place.line += text[counted..offset].matches('\n').count() as u32;
             counted = offset;
@@ -62,6 +62,8 @@ impl Files<'_> {
                 if read.with_context(|| self.source.report.describe(place))? == 0 {
                     return Ok(());
                 }
+                let is_utf16 = matches!(line[..], [0xff, 0xfe, ..] | [0xfe, 0xff, ..]);
+                ensure!(!is_utf16, "{name:?} is in UTF-16; save it as UTF-8");
                 if !line.trim_ascii().is_empty() {
                     self.record(
                         (name, place),
@@ -87,12 +89,36 @@ impl Files<'_> {
 
 fn parse(json: &[u8]) -> Result<Value> {
     ensure!(json.len() <= RECORD_BYTES_MAX, "a record has more than {} MiB", RECORD_BYTES_MAX >> 20);
-    let value: Value = serde_json::from_slice(json).map_err(|error| match error.is_eof() {
+    let parsed =
+        serde_json::from_slice(json).or_else(|_| serde_json::from_slice(&without_lone_surrogates(json)));
+    let value: Value = parsed.map_err(|error| match error.is_eof() {
         true => anyhow!("the record is cut off"),
         false => anyhow!("this is not JSON in UTF-8 ({error} of the record)"),
     })?;
     ensure!(value.is_object(), "a record must be an object");
     Ok(value)
+}
+
+/// A program that counts in UTF-16 may cut a text within an emoji. JSON allows the half (RFC 8259 §8.2), but UTF-8 does not.
+fn without_lone_surrogates(json: &[u8]) -> Vec<u8> {
+    let unit = |at: usize| {
+        let digits = json.get(at..at + 6)?.strip_prefix(br"\u")?;
+        u16::from_str_radix(str::from_utf8(digits).ok()?, 16).ok()
+    };
+    let mut mended = json.to_vec();
+    let mut at = 0;
+    while at < json.len() {
+        at += match (unit(at), unit(at + 6)) {
+            (Some(0xd800..0xdc00), Some(0xdc00..0xe000)) => 12,
+            (Some(0xd800..0xe000), _) => {
+                mended[at + 2..at + 6].copy_from_slice(b"fffd");
+                6
+            }
+            _ if json[at] == b'\\' => 2,
+            _ => 1,
+        };
+    }
+    mended
 }
 
 /// A text, or the empty one for anything else.

@@ -2,17 +2,18 @@
 //! come in any order.
 
 use std::collections::{BTreeSet, HashMap};
-use std::io::{BufRead, BufReader, Read};
+use std::io::Read;
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 use throng_api_core::slack;
 use throng_ops::import::Person;
+use throng_runtime::text::decode_lossy;
 use throng_wire::frame::{ChannelClass, Role};
 
 use super::json::{Files, first, items, required, text, topic};
 use crate::operate::import::archive::Archive;
-use crate::operate::import::report::{Item, Place};
+use crate::operate::import::report::{Fate, Item, Place};
 use crate::operate::import::source::{Attachment, Chat, Kind, PersonNo, Record, Source, group_id};
 use crate::operate::import::text::{cleaned, mentioned, with_placeholders};
 
@@ -21,20 +22,21 @@ const FIRST_LINE_BYTES_MAX: u64 = 64 << 10;
 
 pub(super) fn is_export(archive: &Archive, name: &str) -> bool {
     let is_version = |file: &mut dyn Read| {
-        let line = BufReader::new(file.take(FIRST_LINE_BYTES_MAX))
-            .lines()
-            .find(|line| !line.as_ref().is_ok_and(|it| it.trim().is_empty()));
-        Ok(
-            serde_json::from_str::<Value>(line.context("it is empty")??.trim_start_matches('\u{feff}'))?["type"]
-                == "version",
-        )
+        let mut start = Vec::new();
+        file.take(FIRST_LINE_BYTES_MAX).read_to_end(&mut start)?;
+        let (start, _) = decode_lossy(&start);
+        let line = start.trim_start().lines().next().unwrap_or_default();
+        Ok(serde_json::from_str::<Value>(line)?["type"] == "version")
     };
     archive.read(name, is_version).unwrap_or(false)
 }
 
-#[derive(Default)]
-struct Reader {
-    root: String,
+/// The length of Mattermost's ids.
+const ID_BYTES: usize = 26;
+
+struct Reader<'a> {
+    archive: &'a Archive,
+    root: &'a str,
     teams: HashMap<String, Team>,
     /// By team and name.
     channels: HashMap<(String, String), usize>,
@@ -51,14 +53,21 @@ struct Team {
 }
 
 pub(super) fn read(files: &mut Files<'_>, root: &str, name: &str) -> Result<()> {
-    let mut reader = Reader { root: root.to_owned(), ..Reader::default() };
+    let mut reader = Reader {
+        archive: files.archive,
+        root,
+        teams: HashMap::new(),
+        channels: HashMap::new(),
+        conversations: HashMap::new(),
+        posts: 0,
+    };
     files.lines(name, |source, line, place| reader.line(source, &line, place))?;
     reader.separate_teams(files.source);
     files.source.appoint_owners();
     Ok(())
 }
 
-impl Reader {
+impl Reader<'_> {
     fn line(&mut self, source: &mut Source, line: &Value, place: Place) -> Result<()> {
         let kind = required(line, "type")?;
         let it = &line[kind];
@@ -70,19 +79,29 @@ impl Reader {
                 team.is_open = it["allow_open_invite"] == true && text(&it["allowed_domains"]).is_empty();
             }
             "channel" => self.add_channel(source, it, place)?,
-            "user" | "bot" => self.add_person(source, it, kind == "bot", place)?,
+            "user" | "bot" => {
+                // In older exports, a bot differs from a person only by this address.
+                let is_bot = kind == "bot" || text(&it["email"]).ends_with("@localhost");
+                self.add_person(source, it, is_bot, place)?;
+            }
             "direct_channel" => {
                 let participants = items(&it["participants"]).map(|it| &it["username"]);
-                self.conversation(source, items(&it["members"]).chain(participants), place);
+                let members = people(source, items(&it["members"]).chain(participants), place);
+                self.conversation(source, members, place);
             }
             "post" => {
                 let channel = (required(it, "team")?.to_owned(), required(it, "channel")?.to_owned());
-                let chat =
-                    *self.channels.get(&channel).context("no earlier line has the channel of this post")?;
+                let chat = *self.channels.entry(channel).or_insert_with_key(|channel| {
+                    let mut chat =
+                        Chat::new(group_id(&format!("unknown {channel:?}")), ChannelClass::Group, place);
+                    chat.fate = Fate::LeftOut("the export has posts, but not their channel");
+                    source.add_chat(chat)
+                });
                 self.add_post(source, (chat, None), it, place)?;
             }
             "direct_post" => {
-                let chat = self.conversation(source, items(&it["channel_members"]), place);
+                let members = members_of(source, it, place);
+                let chat = self.conversation(source, members, place);
                 self.add_post(source, (chat, None), it, place)?;
             }
             _ => {
@@ -98,9 +117,7 @@ impl Reader {
         let mut chat = Chat::new(group_id(&format!("mattermost {name:?}")), class, place);
         chat.settings.name = first([&channel["display_name"], &channel["name"]]).into();
         chat.settings.topic = topic([&channel["header"], &channel["purpose"]]);
-        if channel["deleted_at"].as_u64() > Some(0) {
-            chat.archive();
-        }
+        chat.settings.rules.is_archived = channel["deleted_at"].as_u64() > Some(0);
         self.channels.insert(name, source.add_chat(chat));
         Ok(())
     }
@@ -138,13 +155,7 @@ impl Reader {
     }
 
     /// Returns the chat of some people. The export may list it twice, or not at all.
-    fn conversation<'a>(
-        &mut self,
-        source: &mut Source,
-        names: impl Iterator<Item = &'a Value>,
-        place: Place,
-    ) -> usize {
-        let members = BTreeSet::from_iter(names.map(|name| person(source, text(name), place)));
+    fn conversation(&mut self, source: &mut Source, members: BTreeSet<PersonNo>, place: Place) -> usize {
         *self.conversations.entry(members).or_insert_with_key(|members| {
             let sources =
                 BTreeSet::from_iter(members.iter().map(|number| &source.people[*number as usize].0.source));
@@ -207,9 +218,15 @@ impl Reader {
     }
 
     fn attachment(&self, path: &str) -> Attachment {
+        let entry = format!("{}data/{}", self.root, path.strip_prefix("data/").unwrap_or(path));
+        let (folder, name) = entry.rsplit_once('/').unwrap_or_default();
+        // Unpacking may garble a name, but the folder is named after the file's id.
+        let is_id = |part: &str| part.len() == ID_BYTES && part.bytes().all(|it| it.is_ascii_alphanumeric());
+        let is_own_folder = folder.rsplit('/').next().is_some_and(is_id);
+        let found = is_own_folder.then(|| self.archive.only(&format!("{folder}/"))).flatten();
         Attachment {
-            name: path.rsplit('/').next().unwrap_or_default().to_owned(),
-            entry: format!("{}data/{}", self.root, path.strip_prefix("data/").unwrap_or(path)),
+            name: name.to_owned(),
+            entry: found.unwrap_or(&entry).to_owned(),
             ..Attachment::default()
         }
     }
@@ -271,6 +288,25 @@ fn sender(source: &mut Source, post: &Value, place: Place) -> PersonNo {
         first([&props["override_username"], &props["webhook_display_name"], &json!("webhook")]).to_owned();
     let id = format!("webhook {name}");
     source.person(&id, place, || Person { is_bot: true, ..stranger(&id, &name) })
+}
+
+/// Exports may lack former staff among the members of a direct chat, or all of them. Its two people may both have written.
+fn members_of(source: &mut Source, post: &Value, place: Place) -> BTreeSet<PersonNo> {
+    let listed = people(source, items(&post["channel_members"]), place);
+    if listed.len() >= 2 {
+        return listed;
+    }
+    let writers = [post].into_iter().chain(items(&post["replies"])).map(|it| &it["user"]);
+    let all = &people(source, writers, place) | &listed;
+    if all.len() == 2 { all } else { listed }
+}
+
+fn people<'a>(
+    source: &mut Source,
+    names: impl Iterator<Item = &'a Value>,
+    place: Place,
+) -> BTreeSet<PersonNo> {
+    names.map(|name| person(source, text(name), place)).collect()
 }
 
 /// Returns the person with a name. The export may lack them.

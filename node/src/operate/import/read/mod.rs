@@ -4,7 +4,9 @@ mod json;
 mod mattermost;
 mod slack;
 mod slack_message;
+mod slack_people;
 mod throng;
+mod throng_presence;
 
 use std::path::Path;
 
@@ -32,7 +34,7 @@ pub(super) fn read(archive: &Archive, source: &mut Source, status: &StatusLine) 
         }
     }
     bail!(
-        "it is not an export of Slack (with users.json), Mattermost (a file of JSON Lines in UTF-8 whose line 1 has the type \
+        "it is not an export of Slack (with users.json), Mattermost (a file of JSON Lines whose line 1 has the type \
          \"version\") or Throng (with export.json and channels.jsonl)"
     )
 }

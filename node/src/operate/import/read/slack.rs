@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use anyhow::{Result, ensure};
+use anyhow::{Result, bail, ensure};
 use serde_json::Value;
 use throng_api_core::slack;
-use throng_ops::import::Person;
 use throng_wire::frame::{ChannelClass, Role};
 
 use super::json::{Files, first, items, required, text, topic};
 use super::slack_message::{Conversation, microseconds, person};
+use super::slack_people::{infer_members, read_people};
 use crate::operate::import::archive::normal;
 use crate::operate::import::report::{Item, Place};
 use crate::operate::import::source::{Chat, Kind, Record, Source, group_id};
@@ -32,6 +32,7 @@ pub(super) fn read(files: &mut Files<'_>, root: &str, users: &str) -> Result<()>
     read_people(files, &BTreeSet::from_iter(lists.filter(|name| archive.size(name).is_some())))?;
     let mut folders = BTreeMap::new();
     let mut names = HashMap::new();
+    let mut without_members = Vec::new();
     for (root, (list, class)) in roots.iter().flat_map(|root| LISTS.map(|list| (root, list))) {
         let list = format!("{root}{list}");
         if archive.size(&list).is_some() {
@@ -39,7 +40,12 @@ pub(super) fn read(files: &mut Files<'_>, root: &str, users: &str) -> Result<()>
                 let id = required(&entry, "id")?;
                 let folder = normal(&format!("{root}{}/", first([&entry["name"], &entry["id"]])));
                 names.insert(id.to_owned(), text(&entry["name"]).to_owned());
+                // Some tools put all conversations into one list.
+                let class = class.filter(|_| entry["is_im"] != true && entry["is_mpim"] != true);
                 let chat = add_chat(source, (&entry, class), place)?;
+                if items(&entry["members"]).next().is_none() {
+                    without_members.push(chat);
+                }
                 if class == Some(ChannelClass::Open) && roots.len() > 2 {
                     source.chats[chat].keep_to_its_team();
                 }
@@ -52,63 +58,56 @@ pub(super) fn read(files: &mut Files<'_>, root: &str, users: &str) -> Result<()>
         !files.source.chats.is_empty(),
         "it has {users:?}, but no conversation in channels.json or dms.json"
     );
+    read_days(files, root, &folders, &names)?;
+    without_members.into_iter().for_each(|chat| infer_members(files.source, chat));
+    files.source.appoint_owners();
+    Ok(())
+}
+
+/// `folders` has the chat of each, and whether its pins are known.
+fn read_days(
+    files: &mut Files<'_>,
+    root: &str,
+    folders: &BTreeMap<String, (usize, bool)>,
+    channels: &HashMap<String, String>,
+) -> Result<()> {
+    let archive = files.archive;
+    let may_be_garbled = folders
+        .keys()
+        .find(|folder| !folder[root.len()..].is_ascii() && archive.names(folder).next().is_none());
     for name in archive.names(root).filter(|name| name.ends_with(".json")) {
         let (folder, file) = name.split_at(name.rfind('/').map_or(0, |at| at + 1));
         let is_day =
             file.len() == "2016-01-14.json".len() && file.starts_with(|first: char| first.is_ascii_digit());
         match folders.get(folder) {
             Some(&(chat, has_pins)) if is_day => {
-                let conversation = Conversation { chat, has_pins, root, channels: &names };
+                let conversation = Conversation { chat, has_pins, archive, root, folder, channels };
                 files.list(name, |source, message, place| conversation.add(source, message, place))?;
             }
-            None if is_day => files.list(name, |source, _, place| {
-                source.report.leave_out(Item::Message, place, "no list of the export has its conversation")
-            })?,
-            _ => {}
-        }
-    }
-    files.source.appoint_owners();
-    Ok(())
-}
-
-/// People of other companies share channels through Slack Connect. They become guests.
-fn read_people(files: &mut Files<'_>, lists: &BTreeSet<String>) -> Result<()> {
-    let mut teams = BTreeMap::<String, Vec<_>>::new();
-    for list in lists {
-        files.list(list, |source, user, place| {
-            let id = required(&user, "id")?;
-            let profile = &user["profile"];
-            let number = source.person(id, place, || Person {
-                source: format!("slack {id}"),
-                user: None,
-                name: first([&user["name"], &profile["display_name"]]).to_owned(),
-                display_name: first([
-                    &user["real_name"],
-                    &profile["real_name"],
-                    &profile["display_name"],
-                    &user["name"],
-                ])
-                .to_owned(),
-                address: profile["email"].as_str().map(str::to_owned),
-                is_bot: user["is_bot"] == true || id == "USLACKBOT",
-                is_disabled: user["deleted"] == true,
-                is_guest: ["is_restricted", "is_ultra_restricted", "is_stranger"]
-                    .iter()
-                    .any(|flag| user[flag] == true),
-            });
-            if user["enterprise_user"].is_null() && user["team_id"].is_string() {
-                teams
-                    .entry(text(&user["team_id"]).to_owned())
-                    .or_default()
-                    .push((number, user["is_primary_owner"] == true));
+            Some(_) => {
+                let place = Place { file: files.source.report.file(name), line: 1 };
+                files.source.report.leave_out(Item::Other, place, "the file is not named after a day")?;
             }
-            Ok(())
-        })?;
-    }
-    let mut teams = Vec::from_iter(teams.into_values());
-    teams.sort_by_key(|team| (team.iter().any(|(_, is_owner)| *is_owner), team.len()));
-    for (number, _) in teams.iter().rev().skip(1).flatten() {
-        files.source.people[*number as usize].0.is_guest = true;
+            None if !is_day || folder.contains("__uploads/") || folder.ends_with("/attachments/") => {}
+            None => {
+                // The comments on a canvas have a folder such as `FC:F123:Title`.
+                if let Some(listed) =
+                    may_be_garbled.filter(|_| !folder.split('/').any(|it| it.starts_with("FC")))
+                {
+                    bail!(
+                        "no list has the conversation of the folder {folder:?}, and the folder {listed:?} is missing; \
+                         unpacking can garble names, so give the original zip file, or rename or remove that folder"
+                    );
+                }
+                files.list(name, |source, _, place| {
+                    source.report.leave_out(
+                        Item::Message,
+                        place,
+                        "no list of the export has its conversation",
+                    )
+                })?;
+            }
+        }
     }
     Ok(())
 }
@@ -119,7 +118,10 @@ fn add_chat(
     place: Place,
 ) -> Result<usize> {
     let id = group_id(&format!("slack {}", entry["id"]));
-    let members = Vec::from_iter(items(&entry["members"]).map(|id| person(source, text(id), place)));
+    // Slack's API names only the other person of a direct chat.
+    let other = Some(&entry["user"]).filter(|id| class.is_none() && !text(id).is_empty());
+    let members =
+        Vec::from_iter(items(&entry["members"]).chain(other).map(|id| person(source, text(id), place)));
     let mut chat = match class {
         None => source.conversation(id, &members, place),
         Some(class) => {
@@ -136,9 +138,7 @@ fn add_chat(
         }
     };
     chat.created_us = microseconds(&entry["created"]);
-    if entry["is_archived"] == true && class.is_some() {
-        chat.archive();
-    }
+    chat.settings.rules.is_archived = entry["is_archived"] == true && class.is_some();
     let chat = source.add_chat(chat);
     for pin in items(&entry["pins"]) {
         match microseconds(&pin["id"]) {

@@ -8,6 +8,7 @@ use throng_api_core::slack::{self, Mention};
 use throng_ops::import::Person;
 
 use super::json::{first, items, text};
+use crate::operate::import::archive::Archive;
 use crate::operate::import::report::{Item, Place};
 use crate::operate::import::source::{Attachment, Kind, PersonNo, Record, Source};
 use crate::operate::import::text::{cleaned, mentioned, placeholder};
@@ -28,7 +29,10 @@ pub(super) struct Conversation<'a> {
     pub(super) chat: usize,
     /// Whether the list of conversations names its pins.
     pub(super) has_pins: bool,
+    pub(super) archive: &'a Archive,
+    /// The folders of the export, and of this conversation.
     pub(super) root: &'a str,
+    pub(super) folder: &'a str,
     /// The names of all channels by their ids.
     pub(super) channels: &'a HashMap<String, String>,
 }
@@ -140,7 +144,7 @@ impl Conversation<'_> {
     }
 
     fn resolved(&self, source: &mut Source, text: &str, place: Place) -> String {
-        let mut convert = |part: &str| {
+        let mut convert = |part: &str, is_in_code: bool| {
             let (within, after) = part.split_once('>')?;
             let (target, label) = within.split_once('|').unwrap_or((within, ""));
             let is_id =
@@ -148,25 +152,36 @@ impl Conversation<'_> {
             if let Some(id) = target.strip_prefix('@').filter(is_id) {
                 return Some(format!("@{}{after}", placeholder(person(source, id, place))));
             }
+            // Slack makes links of addresses and telephone numbers as they are typed, even in code.
+            let is_typed =
+                target.starts_with(char::is_alphabetic) && target.contains(':') && target.ends_with(label);
+            if target.starts_with("tel:") || (is_in_code && is_typed) {
+                return Some(format!("{}{after}", if label.is_empty() { target } else { label }));
+            }
             let id = target.strip_prefix('#')?;
             let name =
                 self.channels.get(id).map(String::as_str).or(Some(label).filter(|label| !label.is_empty()));
             Some(format!("#{}{after}", name.unwrap_or(id)))
         };
         let mut parts = text.split('<');
-        let start = parts.next().map(str::to_owned);
-        start
-            .into_iter()
-            .chain(parts.map(|part| convert(part).unwrap_or_else(|| format!("<{part}"))))
-            .collect()
+        let mut out = parts.next().unwrap_or_default().to_owned();
+        let mut backticks = out.matches('`').count();
+        for part in parts {
+            out += &convert(part, backticks % 2 == 1).unwrap_or_else(|| format!("<{part}"));
+            backticks += part.matches('`').count();
+        }
+        out
     }
 
     /// Old exports have `file`, also in the messages that only comment on one.
     fn files(&self, source: &mut Source, message: &Value, place: Place) -> Result<Vec<Attachment>> {
         let old =
             Some(&message["file"]).filter(|file| file.is_object() && message["subtype"] == "file_share");
+        let forwarded = items(&message["attachments"]).filter(|it| it["is_share"] == true);
         let mut files = Vec::new();
-        for file in old.into_iter().chain(items(&message["files"])) {
+        for file in
+            old.into_iter().chain([message].into_iter().chain(forwarded).flat_map(|it| items(&it["files"])))
+        {
             let name = first([&file["name"], &file["title"]]);
             if name.is_empty() {
                 source.report.leave_out(Item::File, place, "it was deleted, or Slack's plan hides it")?;
@@ -176,7 +191,7 @@ impl Conversation<'_> {
             let url = first([&file["url_private_download"], &file["url_private"]]);
             files.push(Attachment {
                 name: name.to_owned(),
-                entry: format!("{}__uploads/{}/{name}", self.root, text(&file["id"])), // where tools put them
+                entry: self.stored(text(&file["id"]), name),
                 url: if is_external { String::new() } else { url.to_owned() },
                 link: if is_external { url } else { text(&file["permalink"]) }.to_owned(),
                 size: file["size"].as_u64(),
@@ -184,6 +199,13 @@ impl Conversation<'_> {
             });
         }
         Ok(files)
+    }
+
+    /// Returns where a tool has put a file, if one has. Tools change the characters that a file system refuses.
+    fn stored(&self, id: &str, name: &str) -> String {
+        let starts = [format!("{}__uploads/{id}/", self.root), format!("{}attachments/{id}-", self.folder)];
+        let found = starts.iter().find_map(|start| self.archive.only(start));
+        found.map_or_else(|| format!("{}{name}", starts[0]), str::to_owned)
     }
 }
 

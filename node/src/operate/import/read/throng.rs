@@ -7,12 +7,13 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::Value;
 use throng_ops::import::Person;
-use throng_wire::attributes::{File, SILENT};
+use throng_wire::attributes::{File, HERE, SILENT};
 use throng_wire::event::{Membership, Restriction, Standing};
 use throng_wire::frame::{ChannelClass, Role};
 use throng_wire::{Attributes, ChannelId, MemberNo, Rules, ServerTs, Tenant, UserId};
 
 use super::json::{Files, items, required, text};
+use super::throng_presence::Presence;
 use crate::operate::import::report::{Item, Place};
 use crate::operate::import::source::{Attachment, Chat, Kind, PersonNo, Record, Source};
 use crate::operate::import::text::with_placeholders;
@@ -65,7 +66,7 @@ fn chat(channel: &Value, place: Place) -> Result<Chat> {
             .unwrap_or(0)
             .min(throng_wire::limits::SLOW_MODE_S_MAX.into()) as u32,
         hides_history: settings["hide_history"] == true,
-        is_archived: false,
+        is_archived: settings["archived"] == true,
     };
     Ok(chat)
 }
@@ -110,15 +111,16 @@ fn read_chat(files: &mut Files<'_>, root: &str, mut chat: Chat, head: u64) -> Re
             chat.members.insert(number, role(&member["role"]).unwrap_or(Role::Member));
         }
     }
+    let chat = files.source.add_chat(chat);
     let mut reader =
-        Events { root, chat: files.source.add_chat(chat), people, last: None, has_hidden: false };
+        Events { root, chat, people, last: None, has_hidden: false, presence: Presence::default() };
     files.lines(&events, |source, event, place| reader.add(source, &event, place))?;
     // Retention may have dropped all events.
     ensure!(
         reader.last.is_none_or(|last| last == head),
         "{events:?} is cut off: it should end with event {head}"
     );
-    Ok(())
+    reader.presence.correct(files.source, chat, &reader.people)
 }
 
 fn person(source: &mut Source, member: &Value, place: Place) -> Result<PersonNo> {
@@ -145,6 +147,7 @@ struct Events<'a> {
     last: Option<u64>,
     /// Whether an event has changed `hide_history`.
     has_hidden: bool,
+    presence: Presence,
 }
 
 impl Events<'_> {
@@ -168,25 +171,23 @@ impl Events<'_> {
             body: text(&event["text"]).into(),
             ..Record::default()
         };
-        let kind = match (text(&event["kind"]), event["settings"]["hide_history"].as_bool()) {
-            ("message", _) if event["state"] == "erased" => Kind::Deleted,
-            ("message", _) => self.fill_message(source, &mut record, event).map(|()| Kind::Message)?,
-            ("reaction", _) => Kind::Reaction,
-            ("pin", _) => Kind::Pin,
-            ("joined", _) => Kind::Join,
-            ("left", _) => Kind::Leave,
-            ("role", _) => {
+        self.presence.note(text(&event["kind"]), &record);
+        let settings = &event["settings"];
+        let kind = match text(&event["kind"]) {
+            "message" if event["state"] == "erased" => Kind::Deleted,
+            "message" => self.fill_message(source, &mut record, event).map(|()| Kind::Message)?,
+            "reaction" => Kind::Reaction,
+            "pin" => Kind::Pin,
+            "joined" => Kind::Join,
+            "left" => Kind::Leave,
+            "role" => {
                 record.body = standing(event).encode().into();
                 Kind::Role
             }
-            ("settings", Some(is_hidden)) => {
-                if !std::mem::replace(&mut self.has_hidden, true) {
-                    source.chats[self.chat].settings.rules.hides_history = !is_hidden;
-                }
-                record.is_undone = !is_hidden;
-                Kind::Hide
+            "settings" if settings["hide_history"].is_boolean() || settings["history_from"].is_u64() => {
+                return self.add_hiding(source, record, settings);
             }
-            ("edit" | "delete" | "settings", _) => {
+            "edit" | "delete" | "settings" => {
                 return source.report.leave_out(
                     Item::Other,
                     place,
@@ -196,6 +197,18 @@ impl Events<'_> {
             _ => return source.report.leave_out(Item::Other, place, "it is about a call or an invitation"),
         };
         source.add(self.chat, &Record { kind: kind.into(), ..record })
+    }
+
+    /// These settings decide what later members can read, so they keep their place. One event may change both.
+    fn add_hiding(&mut self, source: &mut Source, record: Record, settings: &Value) -> Result<()> {
+        if let Some(target) = settings["history_from"].as_u64() {
+            source.add(self.chat, &Record { kind: Kind::HideEarlier.into(), target, ..record.clone() })?;
+        }
+        let Some(is_hidden) = settings["hide_history"].as_bool() else { return Ok(()) };
+        if !std::mem::replace(&mut self.has_hidden, true) {
+            source.chats[self.chat].settings.rules.hides_history = !is_hidden;
+        }
+        source.add(self.chat, &Record { kind: Kind::Hide.into(), is_undone: !is_hidden, ..record })
     }
 
     fn fill_message(&self, source: &Source, record: &mut Record, event: &Value) -> Result<()> {
@@ -217,7 +230,9 @@ impl Events<'_> {
             Some(data) => data,
             None => with_placeholders(text(&event["text"]), named).into(),
         };
-        let mut attributes = Vec::from_iter((event["silent"] == true).then_some((SILENT, Vec::new())));
+        let flags =
+            [(SILENT, "silent"), (HERE, "here")].into_iter().filter(|(_, field)| event[field] == true);
+        let mut attributes = Vec::from_iter(flags.map(|(id, _)| (id, Vec::new())));
         for (id, value) in event["attributes"].as_object().into_iter().flatten() {
             let id = id.parse().ok().filter(|id| *id >= throng_wire::attributes::APPLICATION_ATTRIBUTE_MIN);
             attributes.extend(id.zip(bytes(value)?));
