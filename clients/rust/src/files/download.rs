@@ -77,7 +77,13 @@ impl Files {
         let link = links.iter().find(|link| link.id == download.file).ok_or(FileError::NoSuchFile)?;
         // The last byte is loaded again, because the range after a complete part would be refused.
         let wanted = fs::metadata(&download.part).await.map_or(0, |part| part.len().saturating_sub(1));
-        let mut response = self.get(&link.url, wanted).await?;
+        let mut response = match self.get(&link.url, wanted).await {
+            // RFC 9110 §14.1.1: only an empty file lacks the first byte.
+            Err(FileError::Refused { status: 416, .. }) if wanted == 0 => {
+                return open_at(&download.part, 0).await.map(drop).map_err(FileError::Local);
+            }
+            response => response?,
+        };
         let (mut offset, size) = match response.0.status() {
             StatusCode::PARTIAL_CONTENT => {
                 let size = response.header("content-range").and_then(|range| size_in(range, wanted));

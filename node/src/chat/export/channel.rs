@@ -146,8 +146,6 @@ async fn download(
                 errln!("throng: the store lacks file {id} of message {seq} in channel {channel}");
                 return Ok(Download::Lost);
             }
-            // The download asks for a range, and an empty file has none.
-            Err(FileError::Refused { status: 416, .. }) => File::create(&path)?.sync_all()?,
             downloaded => downloaded?,
         }
     }
