@@ -11,6 +11,7 @@ use super::layout::Layout;
 use super::{assert_done, secret};
 use crate::channels::Person;
 use crate::integrations::{PASSWORD, id_of, minted, text};
+use crate::people::leavers::bot_in;
 use crate::rig::{self, Node, Said, throng, wait};
 use crate::{assert_refused, path};
 
@@ -132,12 +133,18 @@ fn a_restore_repeats_later_erasures_and_holds_in_their_order() {
 fn a_restore_erases_only_the_bots_that_were_erased_with_their_owner() {
     let site = Site::new();
     let node = site.start("lost");
-    let [mut lea, _] = ["lea", "hal"].map(|name| Person::log_in(&node, name));
-    let [kept, _] = ["kept", "gone"].map(|name| lea.must("POST", "/v1/bots", json!({"name": name})));
+    let [mut lea, mut hal] = ["lea", "hal"].map(|name| Person::log_in(&node, name));
+    let group = lea.open_group();
+    hal.must("PUT", &format!("{group}/members/me"), Value::Null);
+    let [kept, _] = ["kept", "gone"].map(|name| {
+        let mut bot = bot_in(&node, &mut lea, name, &group);
+        bot.write(&group, &format!("from {name}"));
+        bot
+    });
     site.back_up(&node);
     for words in [
         &["user", "disable", "lea"][..],
-        &["user", "hand-over", "lea", "--to", "hal", "--only", text(&kept["id"])],
+        &["user", "hand-over", "lea", "--to", "hal", "--only", &kept.id],
         &["user", "erase", "lea", "--yes"],
     ] {
         assert_done(&node.operate(words), &[]);
@@ -147,6 +154,8 @@ fn a_restore_erases_only_the_bots_that_were_erased_with_their_owner() {
     let node = site.start("new");
     assert_done(&node.operate(&["user", "show", "kept"]), &["\"enabled\""]);
     assert_ne!(node.operate(&["user", "show", "gone"]).code, Some(0));
+    let mut hal = Person::log_in(&node, "hal");
+    assert_eq!(["from kept", "from gone"].map(|words| has(&mut hal, &group, words)), [true, false]);
 }
 
 #[test]

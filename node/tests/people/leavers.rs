@@ -43,7 +43,7 @@ pub(super) fn alert(node: &Node, hook: &Value) -> u16 {
 }
 
 /// Creates a bot in a group, and returns it with a key that has all scopes.
-fn bot_in(node: &Node, owner: &mut Person, name: &str, group: &str) -> Person {
+pub(crate) fn bot_in(node: &Node, owner: &mut Person, name: &str, group: &str) -> Person {
     let id = owner.must("POST", "/v1/bots", json!({"name": name}))["id"].take();
     owner.must("PUT", &format!("{group}/members/{}", text(&id)), Value::Null);
     let mut bot = Person::with_token(node, new_key(owner, name), text(&id).into());

@@ -3,7 +3,7 @@
 pub(crate) mod erasure;
 mod features;
 mod finding;
-mod leavers;
+pub(crate) mod leavers;
 mod matrix;
 mod notices;
 mod previews;

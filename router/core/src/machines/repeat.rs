@@ -21,7 +21,7 @@ use crate::state::{WithChapters, keys};
 pub struct Repeats {
     /// When the hold of each channel was set or lifted, oldest first.
     pub holds: BTreeMap<ChannelId, Vec<(ServerTs, bool)>>,
-    /// When each user was first erased.
+    /// When each user was first erased. A person's programs have their own entries, unless they were handed over.
     pub erasures: BTreeMap<(Tenant, UserId), ServerTs>,
 }
 
@@ -30,13 +30,6 @@ impl Repeats {
     fn was_held(&self, channel: &Channel, at: ServerTs) -> bool {
         let last = self.holds.get(&channel.id).and_then(|changes| changes.iter().rfind(|(ts, _)| *ts <= at));
         last.map_or(channel.is_held, |(_, is_held)| *is_held)
-    }
-
-    /// When a user was erased. An erasure includes the person's programs.
-    fn erased_at(&self, tenant: Tenant, user: UserId) -> Option<ServerTs> {
-        let (first, last) = user.person().ids();
-        let related = self.erasures.range((tenant, first)..=(tenant, last));
-        related.filter(|((_, erased), _)| user.belongs_to(*erased)).map(|(_, ts)| *ts).min()
     }
 }
 
@@ -86,7 +79,7 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
         for first in (1..=ever).step_by(RECOUNT_MEMBERS) {
             let numbers: Vec<_> = (first..=ever).take(RECOUNT_MEMBERS).map(MemberNo).collect();
             for member in channel.members.all_given(self.disk(channel.id), &numbers)? {
-                let at = repeats.erased_at(channel.tenant, member.user);
+                let at = repeats.erasures.get(&(channel.tenant, member.user)).copied();
                 if member.has_sent() && at.is_some_and(|at| !(is_held && repeats.was_held(channel, at))) {
                     erased.insert(member.number, member.user);
                     oldest = oldest.min(member.first_sent);
