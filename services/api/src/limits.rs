@@ -668,11 +668,10 @@ pub const LINK_PICTURE_BYTES_MAX: usize = 4 << 20;
 /// Time for a page, with its redirects.
 pub const LINK_PAGE_TIME_MAX: Duration = Duration::from_secs(6);
 
-/// Time for its picture, with the conversion.
-pub const LINK_PICTURE_TIME_MAX: Duration = Duration::from_secs(4);
+/// Time for the page and its picture together, with the conversion.
+pub const LINK_TIME_MAX: Duration = Duration::from_secs(10);
 
-const _: () =
-    assert!(LINK_PAGE_TIME_MAX.as_secs() + LINK_PICTURE_TIME_MAX.as_secs() < REQUEST_TIME_MAX.as_secs());
+const _: () = assert!(LINK_TIME_MAX.as_secs() < REQUEST_TIME_MAX.as_secs());
 const _: () = assert!(OPERATION_TIME_MAX.as_secs() < REQUEST_TIME_MAX.as_secs());
 const _: () = assert!(IDLE_MAX.as_secs() < CONNECTION_TIME_MAX.as_secs());
 

@@ -9,15 +9,14 @@ use http_body_util::{BodyExt, Limited};
 use hyper::body::Incoming;
 use throng_api_core::previews::{Page, is_page, is_same_server};
 use throng_outbound::Endpoint;
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout, timeout_at};
 use url::Url;
 
 use crate::app::App;
 use crate::app::caller::Caller;
 use crate::app::previews::{Outcome, Preview};
 use crate::limits::{
-    LINK_PAGE_BYTES_MAX, LINK_PAGE_TIME_MAX, LINK_PICTURE_BYTES_MAX, LINK_PICTURE_TIME_MAX,
-    LINK_REDIRECTS_MAX,
+    LINK_PAGE_BYTES_MAX, LINK_PAGE_TIME_MAX, LINK_PICTURE_BYTES_MAX, LINK_REDIRECTS_MAX, LINK_TIME_MAX,
 };
 use crate::problem::Problem;
 
@@ -34,13 +33,14 @@ struct Document {
 
 pub(super) async fn preview(caller: Caller, url: Url) -> Outcome {
     let app = &caller.app;
+    let deadline = Instant::now() + LINK_TIME_MAX;
     let document = timeout(LINK_PAGE_TIME_MAX, document(app, url)).await.unwrap_or(Ok(None))?;
     let Some(Document { url, content_type, bytes }) = document else { return Ok(None) };
     let Some(page) = caller.in_turn(move || Page::read(&bytes, &content_type)).await? else {
         return Ok(None);
     };
     let thumbnail = match page.image.as_ref().and_then(|image| url.join(image).ok()) {
-        Some(image) => timeout(LINK_PICTURE_TIME_MAX, thumbnail(app, image)).await.unwrap_or_default(),
+        Some(image) => timeout_at(deadline, thumbnail(app, image)).await.unwrap_or_default(),
         None => None,
     };
     Ok(Some(Arc::new(Preview { page, thumbnail })))
