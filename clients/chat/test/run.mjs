@@ -36,6 +36,7 @@ await build({
   },
   alias: {
     "@throng/client": `${here}../../typescript/src/index.ts`,
+    "@throng/client/directory": `${here}../../typescript/src/directory/index.ts`,
     "@throng/client/encryption": `${here}../../typescript/dist/encryption/index.js`,
     "@throng/client/files": `${here}../../typescript/src/files/index.ts`,
     "@throng/client/peek": `${here}../../typescript/dist/encryption/peek.js`,

@@ -7,7 +7,6 @@ import { Value } from "../base/value.ts";
 import { type GroupIndex, indexOf, queriesFor } from "../model/group-names.ts";
 import type { Session } from "../session/session.ts";
 import { directoryOf } from "./server.ts";
-import { PAUSE_MS } from "./use-search.ts";
 
 export interface KnownGroup extends Pick<GroupCard, "id" | "name" | "avatar" | "archived"> {
   readonly isOpen: boolean;
@@ -15,6 +14,8 @@ export interface KnownGroup extends Pick<GroupCard, "id" | "name" | "avatar" | "
   readonly card?: GroupCard;
 }
 
+/** The pause before a request, in which someone may go on typing. The server allows about ten a second. */
+const PAUSE_MS = 250;
 /** An answer of the directory is used for this long. */
 const FRESH_MS = 30_000;
 /** Answers that are kept. More than these push out the oldest. */

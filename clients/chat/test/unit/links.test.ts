@@ -2,12 +2,15 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { until } from "../../../typescript/test/support/until.ts";
+import { Value } from "../../src/base/value.ts";
 import { meetingIn, newMeeting, pagesIn } from "../../src/model/cards.ts";
 import { groupAt, indexOf, queriesFor, suggestGroups } from "../../src/model/group-names.ts";
 import { typedGroup } from "../../src/model/hashes.ts";
 import { linkAt } from "../../src/model/links.ts";
 import { format } from "../../src/model/markdown.ts";
 import { PARTS_MAX, type Part, partsOf } from "../../src/model/parts.ts";
+import type { Session } from "../../src/session/session.ts";
 
 const NAMES = [
   "general",
@@ -69,6 +72,25 @@ test("the directory is asked for words that the name must have", () => {
   assert.deepEqual(queriesFor("team-berlin's plan"), ["team-berlin", "team-berlin s"]);
   assert.deepEqual(queriesFor("総務へ連絡"), ["総務", "総務 へ連"]);
   assert.deepEqual(["123 is fixed", "fff", "!"].flatMap(queriesFor), []);
+});
+
+test("the directory learns no words of an encrypted chat, and nothing from a guest", async (context) => {
+  Object.assign(globalThis, { location: new URL("http://throng.test/") });
+  const { knownGroupsOf } = await import("../../src/finding/known-groups.ts");
+  const asked: string[] = [];
+  context.mock.method(globalThis, "fetch", async (address: URL) => {
+    asked.push(new URL(address).search);
+    return Response.json({ groups: [] });
+  });
+  const sessionOf = (isGuest: boolean) =>
+    ({ isGuest, accounts: { token: async () => "t" }, client: { channels: new Value([]) } }) as unknown as Session;
+  const [plain, encrypted] = ["1".repeat(32), "1".repeat(22) + "e2".repeat(5)];
+  knownGroupsOf(sessionOf(true)).seek(plain, "guests");
+  const known = knownGroupsOf(sessionOf(false));
+  known.seek(plain, "design");
+  known.seek(encrypted, "merger");
+  await until(() => asked.length >= 2);
+  assert.deepEqual(asked, ["", "?q=design"]);
 });
 
 test("suggestions follow a #, also across a space", () => {
