@@ -30,7 +30,8 @@ interface Offer {
   /** The name of a group, if the link is one of its invitations. */
   readonly group?: string;
   readonly from?: string;
-  readonly isGuest?: boolean;
+  /** The end of the username, if the link admits a guest. */
+  readonly nameSuffix?: string | undefined;
   readonly guestUntil?: number | undefined;
   readonly account?: string;
   /** Whether the link moves that account to the provider, instead of resetting its password. */
@@ -48,12 +49,12 @@ const directoryOf = ({ token }: Accounts) => directory({ url: SERVER, token });
 
 async function inspect(accounts: Accounts, code: string): Promise<Offer> {
   if (!isOfGroup(code)) return askPublicly<Offer>("POST", "/v1/links/inspect", { code });
-  const { group, inviter, admitsAs, guestUntil } = await directoryOf(accounts).invitation(code);
+  const { group, inviter, nameSuffix, guestUntil } = await directoryOf(accounts).invitation(code);
   const offer = {
     group: group.name || t("a-group"),
     program_keys: 0,
     role: "member",
-    isGuest: admitsAs === "guest",
+    nameSuffix,
     guestUntil,
   };
   return inviter ? { ...offer, from: inviter.displayName } : offer;
@@ -180,6 +181,12 @@ interface OfferFormProps {
 
 function OfferForm({ offer, code, enter }: OfferFormProps) {
   const hint = t("least-min-characters-short", { min: PASSWORD.min });
+  const suffix = offer.nameSuffix ?? "";
+  // The server would add it too, but a password manager saves what the field has.
+  const addSuffix = ({ currentTarget: field }: { currentTarget: HTMLInputElement }) => {
+    const name = field.value.trim();
+    if (name && !name.endsWith(suffix)) field.value = name + suffix;
+  };
   const claiming = offer.unclaimed && (
     <>
       <Title text={t("mail-claim-title")} />
@@ -230,10 +237,16 @@ function OfferForm({ offer, code, enter }: OfferFormProps) {
       >
         <Title text={t("create-an-account")} />
         <p>{invitingText(offer)}</p>
-        {offer.isGuest && <p class="soft">{t("guest-you-are")}</p>}
+        {suffix && <p class="soft">{t("guest-you-are")}</p>}
         {offer.guestUntil && <p class="soft">{t("guest-your-end", { time: full(offer.guestUntil) })}</p>}
         <Field label={t("full-name")} name="shown" isOptional />
-        <Field label={t("username")} name="name" autocomplete="username" hint={t("others-mention")} />
+        <Field
+          label={t("username")}
+          name="name"
+          autocomplete="username"
+          hint={suffix ? t("guest-name-suffix", { suffix: `\u200e${suffix}` }) : t("others-mention")}
+          onChange={addSuffix}
+        />
         <Field label={t("password")} name="password" type="password" autocomplete="new-password" hint={hint} />
       </Form>
       <ProviderButton invitation={code} />

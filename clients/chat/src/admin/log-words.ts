@@ -59,7 +59,6 @@ export function deedText(
     "list belongings": () => t("leaver-log-list", { person }),
     "mail unclaimed": () => t("mail-log-claims"),
     "meeting-url": () => (stored === "none" ? t("meetings-log-none") : t("meetings-log-set", { address: stored })),
-    "name taken": () => t("guest-log-name-taken"),
     "no default group": () => t("log-removed-group-default-groups", { group: groupOf(detail) }),
     password: () => t("log-set-password-person", { person }),
     "provider link": () => t("log-made-link-single-sign", { person }),

@@ -12,6 +12,7 @@ interface FieldProps {
   readonly autocomplete?: "username" | "new-password" | "current-password" | "one-time-code" | "off";
   /** Id of the sentence that says what is wrong with this field. */
   readonly problem?: string | undefined;
+  readonly onChange?: (event: { currentTarget: HTMLInputElement }) => void;
 }
 
 export function Field(props: FieldProps) {
@@ -27,6 +28,7 @@ export function Field(props: FieldProps) {
         autocapitalize="none"
         spellcheck={false}
         defaultValue={value}
+        onChange={props.onChange}
         required={!isOptional}
         aria-invalid={problem ? true : undefined}
         aria-describedby={[hintId, problem].filter(Boolean).join(" ") || undefined}

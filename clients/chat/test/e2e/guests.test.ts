@@ -49,17 +49,20 @@ scenario("a guest is marked, sees one group, and can become a colleague", skip, 
   await gus.getByText("Your access ends on").waitFor();
   await gus.getByLabel("Username").fill("gus");
   await gus.getByLabel("Password").fill(PASSWORD);
+  const name = await gus.getByLabel("Username").inputValue();
+  assert.match(name, /^gus\.\w{4}$/);
+  await gus.getByLabel("Full name").fill("gus");
   await click(gus, "Create account");
   await gus.getByRole("button", { name: "Add a photo" }).waitFor();
   await gus.reload();
   await say(gus, "the first draft");
   await admin.getByRole("dialog").getByRole("button", { name: "Close" }).click();
   await admin.getByRole("log").locator(".who", { hasText: "gus" }).getByText("Guest").waitFor();
-  await admin.getByText("Guest · @gus").waitFor();
+  await admin.getByText(`Guest · @${name}`).waitFor();
   await admin.getByRole("log").getByText("gus (Guest)").waitFor();
   await row(admin, "Design").locator(".last").getByText("Guest").waitFor();
   await inspect(admin, "guest-in-a-group");
-  const profile = () => JSON.parse(node.operate("user", "show", "gus")).profile;
+  const profile = () => JSON.parse(node.operate("user", "show", name)).profile;
   assert.equal(profile().guest_until, Date.parse("2099-03-31T23:59:59.999+02:00"));
 
   await click(gus, "Chat options", "Members");

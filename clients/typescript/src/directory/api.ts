@@ -27,6 +27,8 @@ export interface Invitation {
   readonly admitsAs?: Newcomers["admitsAs"];
   /** When such a guest loses access, in Unix milliseconds. Missing without an end date. */
   readonly guestUntil?: number;
+  /** What the server appends to such a guest's name, unless it ends with it. */
+  readonly nameSuffix?: string;
 }
 
 /** Whom a code admits to the server, if an admin of the server makes it. */

@@ -114,10 +114,14 @@ export function httpDirectory({ token, url }: Server): Directory {
     },
     async invitation(code) {
       type Terms = { admits: boolean; admits_as?: Newcomers["admitsAs"]; guest_until?: number };
-      type Answer = Terms & { group: Card; inviter?: Http.Profile; expires: number };
+      type Answer = Terms & { group: Card; inviter?: Http.Profile; expires: number; name_suffix?: string };
       const answer = await raw<Answer>(server, "GET", invitationPath(code));
-      const { group, inviter, expires, admits, admits_as: admitsAs, guest_until: guestUntil } = answer;
-      const newcomers = { ...(admitsAs && { admitsAs }), ...(guestUntil && { guestUntil }) };
+      const { group, inviter, expires, admits, admits_as: admitsAs, guest_until: guestUntil, name_suffix } = answer;
+      const newcomers = {
+        ...(admitsAs && { admitsAs }),
+        ...(guestUntil && { guestUntil }),
+        ...(name_suffix && { nameSuffix: name_suffix }),
+      };
       return { group: cardOf(group), inviter: inviter ? profileOf(inviter) : undefined, expires, admits, ...newcomers };
     },
     accept: async (code) => (await call<{ id: string }>(server, "POST", invitationPath(code))).id,

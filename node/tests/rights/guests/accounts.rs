@@ -58,10 +58,17 @@ fn a_link_to_one_group_does_not_open_the_company() {
             && user(node, &["list"]).contains(" guest ")
     );
 
-    // The form for a new account tells that a name is taken, but admins see each such attempt.
-    let guess = json!({"name": SECRET, "password": PASSWORD, "invitation": link(alice, project, json!({}))});
-    assert_eq!(Person::connect(&node.websocket(), "").status("POST", "/v1/accounts", guess), 409);
-    assert!(user(node, &["log"]).contains("alice name taken"));
+    // Signing up shows only whether another guest of the group has a name.
+    let code = link(alice, project, json!({}));
+    let suffix = gus.get(&format!("/v1/invitations/{code}"))["name_suffix"].take();
+    let sign_up = |name: &str| {
+        let new = json!({"name": name, "password": PASSWORD, "invitation": code});
+        Person::connect(&node.websocket(), "").ask("POST", "/v1/accounts", Some(&new))
+    };
+    let [taken, free] = ["mia", "nia"].map(|name| format!("{name}{}", text(&suffix)));
+    assert_eq!(sign_up("mia").1["profile"]["name"], taken);
+    assert_eq!(sign_up(&free).1["profile"]["name"], free);
+    assert_eq!([sign_up("nia").0, sign_up(&"n".repeat(30)).0], [409, 422]);
 
     let code = link(alice, project, json!({"admits_as": "colleague"}));
     assert_eq!(gus.get(&format!("/v1/invitations/{code}"))["admits_as"], "colleague");

@@ -105,11 +105,12 @@ fn link(maker: &mut Person, group: &str, terms: Value) -> String {
     text(&maker.must("POST", &format!("/v1/channels/{group}/invitations"), terms)["code"]).to_owned()
 }
 
-/// Creates an account with the link of a group, and joins that group.
+/// Creates an account with the link of a group, and joins that group. The operator takes the suffix off a guest's name.
 fn join(node: &Node, name: &str, code: &str) -> Person {
     let new = json!({"name": name, "password": PASSWORD, "invitation": code});
     let mut person =
         logged_in(node, &Person::connect(&node.websocket(), "").must("POST", "/v1/accounts", new));
+    user(node, &["rename", text(&person.get("/v1/me")["name"]), name]);
     let group = person.must("POST", &format!("/v1/invitations/{code}"), Value::Null)["id"].take();
     wait("the group arrives", || person.get("/v1/channels").to_string().find(text(&group)));
     person

@@ -133,17 +133,6 @@ impl App {
         }
     }
 
-    /// Refuses a new account whose name is taken. That tells a guest of a name, so admins must be able to see who guesses them.
-    pub(crate) async fn refuse_taken_name(&self, invitation: Option<&Link>) -> Problem {
-        let recorded = match invitation.filter(|link| link.guest_until_ms.is_some()) {
-            Some(link) => {
-                self.record(link.creator, "name taken", UserId::NIL, "with a link for guests").await
-            }
-            None => Ok(()),
-        };
-        recorded.err().unwrap_or_else(Problem::name_is_taken)
-    }
-
     /// Returns who may create an account, and notes it for the app's page.
     pub(crate) async fn sign_up(&self) -> Result<SignUp, Problem> {
         let sign_up = self.store().await?.sign_up().await?.unwrap_or(self.policy().default_sign_up());

@@ -40,6 +40,7 @@ use crate::random::{random, random_hex};
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewAccount {
     /// 3 to 32 letters, digits, hyphens, underscores and single dots, which do not end it. Upper and lower case are the same.
+    /// With a link for guests, its `name_suffix` is appended unless the name ends with it.
     #[schema(format = "account-name", example = "bob")]
     name: String,
     /// 8 to 256 characters. Common passwords are refused.
@@ -139,12 +140,12 @@ pub(crate) async fn sign_up(
     let display_name =
         new.display_name.map_or(Ok(DisplayName::from(&name)), |text| DisplayName::parse(&text))?;
     let device_name = name_of_device(new.device_name)?;
-    let account = match new_account(&app, client, &name, &display_name, password).await {
-        Err(problem) if problem.is(Code::CONFLICT) => {
-            return Err(app.refuse_taken_name(invitation.as_ref()).await);
-        }
-        account => account?,
-    };
+    let name =
+        match new.invitation.filter(|_| invitation.as_ref().is_some_and(|it| it.guest_until_ms.is_some())) {
+            Some(code) => app.name_of_guest(&name, &code)?,
+            None => name,
+        };
+    let account = new_account(&app, client, &name, &display_name, password).await?;
     let role = invitation.as_ref().map(|link| link.role).unwrap_or_default();
     let enrolment = app.check_factor(client, (account.user, role), None, new.otp_setup).await?;
     let login = new_login(&app, &account, device_name)?;
@@ -161,7 +162,7 @@ pub(crate) async fn sign_up(
             let login = logged_in(&app, &locality, account, login.device).await?;
             Ok((StatusCode::CREATED, Json(Login { recovery_codes, ..login })))
         }
-        Added::Taken => Err(app.refuse_taken_name(invitation.as_ref()).await),
+        Added::Taken => Err(Problem::name_is_taken()),
         Added::Full => Err(link_ended()),
     }
 }

@@ -328,6 +328,10 @@ async fn create(
         may_rename: true,
         photo: None,
     };
+    // A guest must not learn whether the plain name is taken.
+    if invitation.as_ref().is_some_and(|link| link.guest_until_ms.is_some()) {
+        account.name = format!("{}-{}", stem.as_str(), random_hex::<2>()?);
+    }
     let identity = person.identity_at(&provider.options.issuer);
     let origin = Origin {
         invitation: invitation.as_ref(),

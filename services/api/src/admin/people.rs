@@ -300,7 +300,7 @@ pub(super) async fn change_person(
 
 /// Make a link with which a person chooses a new password
 ///
-/// It works once, within a day, and replaces an earlier one. The person first gets a notice with your name. Using the link
+/// It works once, within a day, and replaces an earlier one unless it is mailed. The person first gets a notice with your name. Using the link
 /// needs their second factor, if they have one, and ends all their logins.
 #[utoipa::path(post, path = "/v1/admin/people/{person}/reset", tag = "administration", responses(
     (status = 200, description = "The link.", body = SecretLink),
@@ -335,7 +335,7 @@ pub(super) async fn make_reset_link(
 
 /// Make a link with which a person moves an account to the OpenID provider
 ///
-/// It works once, within a day, and replaces an earlier one. The person who opens it and logs in at the provider gets the
+/// It works once, within a day, and replaces an earlier one unless it is mailed. The person who opens it and logs in at the provider gets the
 /// account, which loses its password or its former provider, and all its logins. The owner first gets a notice with your name.
 #[utoipa::path(post, path = "/v1/admin/people/{person}/oidc", tag = "administration", responses(
     (status = 200, description = "The link.", body = SecretLink),

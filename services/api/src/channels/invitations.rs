@@ -6,12 +6,12 @@ use std::time::Duration;
 use axum::extract::State;
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
-use throng_api_core::{Bearer, InvitationLink, Newcomer};
+use throng_api_core::{Bearer, InvitationLink, Name, Newcomer};
 use throng_base::network_of;
 use throng_database::{Link, Listed, NO_END, Purpose, ServerRole, SignUp};
 use throng_runtime::unix_millis;
 use throng_wire::frame::{self, Configure, Describe, Redeem, Summarize, Summary};
-use throng_wire::{Cause, Code, Reach, Setting, Tenant, UserId};
+use throng_wire::{Cause, ChannelId, Code, Reach, Setting, Tenant, UserId};
 use utoipa::ToSchema;
 
 use super::Channel;
@@ -100,8 +100,17 @@ pub(crate) struct Invitation {
     /// When such a guest loses access, Unix milliseconds. Missing without an end date.
     #[serde(skip_serializing_if = "Option::is_none")]
     guest_until: Option<u64>,
+    /// The end of such a guest's name. Missing unless the link admits guests.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = ".0011")]
+    name_suffix: Option<String>,
     /// When it ends, Unix milliseconds.
     expires: u64,
+}
+
+/// The guests of each group have their own range of names, so a name that is taken tells them nothing about anyone else.
+fn name_suffix(channel: ChannelId) -> String {
+    format!(".{:.4}", channel.to_string())
 }
 
 /// Returns how long a link to a group or to the server lasts.
@@ -211,6 +220,7 @@ pub(crate) async fn show_invitation(
         admits: newcomer.is_some(),
         admits_as: newcomer.map(AccountKind::from),
         guest_until: newcomer.and_then(Newcomer::guest_until_ms).filter(|until| *until != NO_END),
+        name_suffix: newcomer.and_then(Newcomer::guest_until_ms).map(|_| name_suffix(channel)),
         expires: expires_ms,
     }))
 }
@@ -258,6 +268,16 @@ impl App {
         }
         let invitation = Link::new(Purpose::Invitation, link.invitation.inviter, UserId::NIL, Duration::ZERO);
         Ok(Some(Link { guest_until_ms, ..invitation }))
+    }
+
+    /// Returns the name of a guest who signs up with this code.
+    pub(crate) fn name_of_guest(&self, wanted: &Name, code: &str) -> Result<Name, Problem> {
+        let suffix = name_suffix(self.invitations.read(code, unix_millis()).ok_or_else(ended)?.channel);
+        let stem = wanted.as_str().strip_suffix(&suffix).unwrap_or(wanted.as_str());
+        let too_long = |_| {
+            Problem::new(Code::LIMIT, format!("The name is too long with its end, {suffix}. Shorten it."))
+        };
+        Name::parse(&format!("{stem}{suffix}")).map_err(too_long)
     }
 
     /// Whether people need an invitation to the server, and a user could make one now.

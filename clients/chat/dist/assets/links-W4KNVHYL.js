@@ -1,1 +1,0 @@
-import{e as t,f as o,g as p}from"./chunk-MUSSAFWW.js";import"./chunk-IE6ENXO6.js";import"./chunk-U4PRTZXQ.js";var e=void 0;export{e as default,p as linkAt,o as linkTo,t as withoutPunctuation};

@@ -1,1 +1,0 @@
-import{Ld as t}from"./chunk-IE6ENXO6.js";import"./chunk-U4PRTZXQ.js";var p=void 0;export{p as default,t as start};
