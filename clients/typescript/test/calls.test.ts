@@ -94,14 +94,17 @@ scenario("a call continues elsewhere, also if a refused signal overtakes that ne
       const ending = laptop!.answer(laptop!.snapshot.rings[0]!);
       await until(() => alice!.snapshot.call?.peers.length && laptop!.snapshot.call?.peers.length);
       const held: Parameters<typeof deliver>[0][] = [];
-      view.onSignal = (signal) => void held.push(signal);
+      let isStopped = false;
+      view.onSignal = (signal) => {
+        held.push(signal);
+        isStopped ||= decodeText(signal.body).includes('"stop"');
+      };
       void phone!.start(id);
       const release = () => {
-        const isStopped = held.some(({ body }) => decodeText(body).includes('"stop"'));
         if (isStopped && !laptop!.snapshot.call?.peers.length) held.splice(0).forEach(deliver);
       };
       const unsubscribe = laptop!.subscribe(release);
-      await until(() => held.some(({ body }) => decodeText(body).includes('"stop"')));
+      await until(() => isStopped);
       release();
       laptop!.setMuted(true);
       assert.equal(await ending.finally(unsubscribe), "elsewhere");
