@@ -21,7 +21,7 @@ pub(crate) fn sender(text: &str) -> Option<Mailbox> {
         let name = Some(name.trim()).filter(|it| !it.contains(char::is_control))?;
         Some(Mailbox::new(Some(name.to_owned()), email.parse().ok()?))
     })?;
-    Some(Mailbox::new(mailbox.name, address(&mailbox.email.to_string())?))
+    Some(Mailbox::new(mailbox.name, address(mailbox.email.as_ref())?))
 }
 
 /// Returns the name in EHLO. Servers refuse one that means nothing to them, such as `localhost`.
