@@ -58,8 +58,11 @@ const LOGINS: &str = "logins";
 const MAILS: &str = "mail_queue";
 const SCIM_TOKEN: &str = "scim_token";
 
-/// Rows of a page. A page is inserted with one statement, for which SQLite allows 32,766 values.
+/// Rows of a page.
 const PAGE_ROWS: usize = 500;
+
+/// Rows that one statement inserts. SQLite's time grows with the square of the number of parameters.
+const INSERT_ROWS: usize = 25;
 
 /// Maximum size of a line: a page of rows of 64 KiB, four times the body of a request.
 const LINE_MAX: u64 = PAGE_ROWS as u64 * (64 << 10);
@@ -244,11 +247,14 @@ impl Import {
     /// The database cannot be written, or refuses a row.
     pub async fn add(&mut self, page: Page) -> io::Result<()> {
         let Page { table, columns, rows } = page;
-        let values: Vec<_> =
-            (0..rows.len()).map(|row| placeholders(row * columns.len(), columns.len())).collect();
-        let sql = format!("INSERT INTO {table} ({}) VALUES {}", columns.join(", "), values.join(", "));
-        let added = statement(sql, rows.into_iter().flatten()).execute(&mut *self.changes).await;
-        added.map(drop).map_err(failed)
+        for rows in rows.chunks(INSERT_ROWS) {
+            let values: Vec<_> =
+                (0..rows.len()).map(|row| placeholders(row * columns.len(), columns.len())).collect();
+            let sql = format!("INSERT INTO {table} ({}) VALUES {}", columns.join(", "), values.join(", "));
+            let cells = rows.iter().flatten().cloned();
+            statement(sql, cells).execute(&mut *self.changes).await.map_err(failed)?;
+        }
+        Ok(())
     }
 
     /// Stores all rows and closes the database.
