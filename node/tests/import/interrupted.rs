@@ -43,7 +43,11 @@ fn no_one_writes_in_a_chat_until_its_import_has_finished() {
             .expect("on loopback")
             .post("/import/events/0/3/1", &mut &batch[..])
     };
-    assert!(matches!(append(None), Err(throng_ops::Error::Unauthorized(_))));
+    // The node may close the connection while the body is still being written, and its answer is then lost.
+    wait("the refusal", || {
+        let error = append(None).expect_err("it needs the token");
+        matches!(error, throng_ops::Error::Unauthorized(_)).then_some(())
+    });
     for _ in 0..2 {
         let state = wait("the shard answers", || append(Some(&node.token())).ok());
         assert_eq!(
