@@ -31,7 +31,7 @@ fn a_group_is_opened_without_its_past_and_then_archived() {
     let (status, problem) = alice.ask("POST", &messages, Some(&json!({"text": "one more"})));
     assert!(status == 403 && problem.to_string().contains("archived"), "{problem}");
     assert_eq!(carol.get(&chat)["settings"]["archived"], true);
-    rig::wait("the list says so", || {
+    rig::wait("the chat is marked", || {
         (carol.get("/v1/inbox")["channels"][0]["archived_for_all"] == true).then_some(())
     });
     assert_eq!(carol.get("/v1/directory")["groups"], json!([]));

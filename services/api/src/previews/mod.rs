@@ -17,7 +17,7 @@ use crate::app::extract::{Json, Path, id};
 use crate::app::previews::Preview;
 use crate::problem::Problem;
 
-/// What a page says about itself. A stranger has written these texts, so never show them as HTML.
+/// The title and description of a page. A stranger has written these texts, so never show them as HTML.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct LinkPreview {
     /// The link as the message has it.

@@ -15,7 +15,7 @@ const MEETING_URL: &str = "meeting_url";
 pub struct Features {
     /// Whether the server fetches previews of links.
     pub link_previews: bool,
-    /// The address of a service for meetings. Empty if there is none.
+    /// The address of a service for meetings. Empty if it is not set.
     #[schema(example = "https://meet.example.org")]
     pub meeting_url: String,
 }

@@ -165,7 +165,7 @@ impl Members {
         Ok(())
     }
 
-    /// Archives the chat, if its export says so. The member with the highest role does it, or `otherwise` if all have left.
+    /// Archives the chat, if it is archived in the export. The member with the highest role does it, or `otherwise` if all have left.
     pub(super) fn archive(&mut self, events: &mut Events<'_>, otherwise: UserId) -> Result<()> {
         if std::mem::take(&mut self.awaits_archiving) {
             let present = self.all.iter().filter(|(_, member)| member.is_present);

@@ -8,7 +8,7 @@ use anyhow::Result;
 use crate::operate::import::report::Item;
 use crate::operate::import::source::{Kind, PersonNo, Record, Source};
 
-/// What the events of a channel say about its members.
+/// The memberships that follow from the events of a channel.
 #[derive(Default)]
 pub(super) struct Presence {
     /// Whether retention has left all events.

@@ -93,7 +93,7 @@ impl Tags {
 
 fn tokens(html: &[u8]) -> impl Iterator<Item = Token> {
     let mut emitter = DefaultEmitter::<()>::default();
-    emitter.naively_switch_states(true); // what looks like a tag in a script is none
+    emitter.naively_switch_states(true); // tags inside a script are ignored
     Tokenizer::new_with_emitter(html, emitter).flatten()
 }
 
